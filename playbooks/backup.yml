@@ -47,6 +47,7 @@
         backup_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         backup_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"
         backup_archive_directory: "{{ cluster_facts_result.msg.cluster.postgresql.archive_directory }}"
+        backup_test_directory: "{{ cluster_facts_result.msg.cluster.backup.test_directory | default('') }}"
         backup_files_known: "{{ cluster_state_files_known }}"
         backup_units: "{{ cluster_state_probe.units }}"
         backup_primary: "{{ cluster_state_primary }}"

@@ -41,5 +41,4 @@
           {{ pgmahout_command | default('')
           or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
         operation_words: "{{ __restart_nodes + (['--in-place'] if in_place | default(false) | bool else []) }}"
-        operation_timeout: "{{ 400 * groups['postgres'] | length }}"
       when: __restart_nodes | length > 0

@@ -283,7 +283,8 @@ def test_nobody_listens_any_more(w):
 
 
 def test_network_cut(w):
-    process = w.start_clone()
+    """The copy waits for the link as long as its caller lets it stand still."""
+    process = w.start_clone(deadline=20)
     lan.call("ip", "link", "set", w.standby.link, "down")
     try:
         began = time.monotonic()

@@ -1,7 +1,8 @@
 """The tests here play on what `init` writes, with three servers or with a witness."""
 
 import pytest
-from failoverlib import kinds, lab
+from failoverlib import kinds
+from steps import refreshed
 from third_host import WITH_A_WITNESS
 
 
@@ -17,14 +18,4 @@ def pytest_collectstart(collector):
 
 @pytest.fixture
 def cluster(cluster):
-    """Healthy, and without the damage of an earlier test. The ladders and the brake remember nothing of it."""
-    # Nothing here measures fractions of a second, and the usual load takes more than one processor.
-    cluster.ledger_options = ("--encrypted", "--interval", "0.1", "--reconnect", "0.3")
-    cluster.probe_options = ("--period", "0.1")
-    if cluster.hurt:
-        lab.put_back(cluster)
-    else:
-        cluster.forget_changes()
-        cluster.everywhere(lambda host: cluster.on(host, "systemctl", "restart", "pgmahout-heal"))
-    cluster.hurt = True
-    return cluster
+    return refreshed(cluster)

@@ -4,13 +4,27 @@ import subprocess
 import time
 from contextlib import contextmanager
 
-from failoverlib import health, trial
+from failoverlib import health, lab, trial
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run
 from failoverlib.operations import once_allowed, pgmahout
 
 
 def is_healthy(cluster):
     assert not health.wait_healthy(cluster, HANGS)
+
+
+def refreshed(cluster):
+    """Healthy, and without the damage of an earlier test. The ladders and the brake remember nothing of it."""
+    # Nothing here measures fractions of a second, and the usual load takes more than one processor.
+    cluster.ledger_options = ("--encrypted", "--interval", "0.1", "--reconnect", "0.3")
+    cluster.probe_options = ("--period", "0.1")
+    if cluster.hurt:
+        lab.put_back(cluster)
+    else:
+        cluster.forget_changes()
+        cluster.everywhere(lambda host: cluster.on(host, "systemctl", "restart", "pgmahout-heal"))
+    cluster.hurt = True
+    return cluster
 
 
 def changed(cluster, *words):

@@ -15,6 +15,7 @@ ROOT = HERE.parents[1]
 RELEASES = (HERE / "commits").read_text("ascii").split()[::2]
 VERSION = re.search(r"^version: (\S+)", (ROOT / "galaxy.yml").read_text("utf-8"), re.M)[1]
 PLAYS = {release: stored.plays(HERE / release / "stored/plays") for release in RELEASES}
+LIFTED = facts.load(HERE / "lifted.json")
 each_release = pytest.mark.parametrize("release", RELEASES)
 
 
@@ -28,7 +29,9 @@ def failures(verdicts):
 def test_recorded_facts_hold(build, part):
     today = surface.PARTS[part](ROOT, build)
     for release in RELEASES:
-        assert not failures(facts.breaks(facts.load(HERE / release / f"surface/{part}.json"), today)), release
+        recorded = facts.load(HERE / release / f"surface/{part}.json")
+        promised = {name: fact | LIFTED.get(name, {}) for name, fact in recorded.items()}
+        assert not failures(facts.breaks(promised, today)), release
 
 
 @each_release

@@ -15,7 +15,7 @@ case "$1" in
 esac"""
 CLUSTER = {"postgresql": {"port": 5432, "superuser": "postgres", "data_directory": "/none/data",
                           "archive_directory": "/none/archive"}}
-LAYOUT = {"postgresql_bin": "{{ here }}", "postgresql_socket": "/none", "postgresql_service": "db"}
+LAYOUT = {"postgresql_bin": "{{ here }}", "postgresql_socket": "/none", "postgresql_service": "db", "libexec": "{{ here }}"}
 GIVEN = {"postgresql_cluster": CLUSTER, "postgresql_layout": LAYOUT, "postgresql_primary": "p1",
          "postgresql_manifest": [], "postgresql_units": {}, "postgresql_command": "{{ here }}/pgmahout"}
 PROBE = {"data": {"state": "cluster", "standby": True}, "server": {"in_recovery": False, "pending_restart": []},

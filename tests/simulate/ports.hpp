@@ -191,8 +191,12 @@ struct Ports {
   std::shared_ptr<spdlog::logger> log;
 };
 
-/// Runs the agent of that host with that request; the answer is there when it has one.
-std::shared_ptr<std::optional<std::string>> start_agent(World& world, int node,
-                                                        const std::string& text);
+struct AgentOutput {
+  std::vector<std::string> lines;  ///< that its caller has not read yet
+  bool has_ended = false;
+};
+
+/// Runs the agent of that host with that request.
+std::shared_ptr<AgentOutput> start_agent(World& world, int node, const std::string& text);
 
 }  // namespace pgmahout::simulate

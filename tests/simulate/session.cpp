@@ -147,7 +147,8 @@ Row Session::state() const {
       std::nullopt,
       std::nullopt,
       std::nullopt,
-      flag(!note(".pgmahout-trouble-pages").empty())};
+      flag(!note(".pgmahout-trouble-pages").empty()),
+      std::nullopt};
 }
 
 Rows Session::senders(const std::vector<std::string>& columns) const {
@@ -190,6 +191,14 @@ model::Result<Rows> Session::alter(const std::string& text) const {
   }
   if (text.contains("RESET primary_conninfo")) file.follows = -1;
   return Rows{};
+}
+
+void Session::note_promotion(const std::string& text) const {
+  const auto begin = text.find('{');
+  const auto uptime = owner_.world.now() - owner_.world.booted(node_);
+  owner_.world.hosts.at(static_cast<std::size_t>(node_)).notes[".pgmahout-promotion"] =
+      fmt::format("{}\n{}\n{}\n", server().incarnation, uptime.count() / 1'000'000,
+                  text.substr(begin, text.rfind('}') + 1 - begin));
 }
 
 void Session::run_agent(const std::string& text) const {

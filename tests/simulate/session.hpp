@@ -45,6 +45,8 @@ class Session : public ports::SqlSession {
   model::Result<ports::Rows> alter(const std::string& text) const;
   /// COPY (SELECT 'REQUEST') TO PROGRAM: the server's own host runs its agent.
   void run_agent(const std::string& text) const;
+  /// Writes the file that this COPY names.
+  void note_promotion(const std::string& text) const;
 
  private:
   model::Result<void> reach(const ports::Deadline& deadline);

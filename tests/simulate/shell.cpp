@@ -10,20 +10,29 @@
 
 namespace pgmahout::simulate {
 
-std::shared_ptr<std::optional<std::string>> start_agent(World& world, int node,
-                                                        const std::string& text) {
-  auto answer = std::make_shared<std::optional<std::string>>();
-  world.run(node, "agent", [answer, text](Ports& there) {
+std::shared_ptr<AgentOutput> start_agent(World& world, int node, const std::string& text) {
+  auto output = std::make_shared<AgentOutput>();
+  world.run(node, "agent", [output, text](Ports& there) {
     const auto request = agent::Request::parse(text);
     if (!request) throw std::logic_error("the agent does not understand: " + text);
     const auto operation = agent::find_operation(*request, agent::Caller::node);
     if (!operation) throw std::logic_error(to_string(operation.error()));
-    const auto context = there.context(request->deadline((*operation)->deadline));
-    const auto result = (*operation)->run(*request, {context, [](const nlohmann::json&) {}});
-    *answer = result ? nlohmann::json{{"result", *result}}.dump()
-                     : nlohmann::json{{"error", agent::to_json(result.error())}}.dump();
+    const auto send = [&](const char* kind, const nlohmann::json& content) {
+      output->lines.push_back(agent::to_protocol_line({{kind, content}}));
+    };
+    auto context = there.context(request->deadline((*operation)->deadline));
+    context.deadline =
+        context.deadline.telling([&](const std::string& words) { send("moving", words); });
+    const auto result = (*operation)->run(*request, {context, [&](const nlohmann::json& progress) {
+                                                       send("progress", progress);
+                                                     }});
+    if (result)
+      send("result", *result);
+    else
+      send("error", agent::to_json(result.error()));
+    output->has_ended = true;
   });
-  return answer;
+  return output;
 }
 
 model::Result<ports::ShellResult> Ports::Shell::run(const ports::Target& target,
@@ -78,14 +87,17 @@ model::Result<ports::ShellResult> Ports::Shell::call_agent(int node, const ports
     return std::unexpected(there.error());
   if (world.hosts.at(static_cast<std::size_t>(node)).lets_nobody_in)
     return std::unexpected(model::Error{.what = "the key is not accepted"});
-  const auto answer = start_agent(world, node, command.input);
+  const auto output = start_agent(world, node, command.input);
   const auto& there = world.hosts.at(static_cast<std::size_t>(node));
-  while (!*answer || !world.is_up(node) || !world.both_ways(owner_.host, node) ||
-         there.answers_lost) {
+  while (true) {
+    if (world.is_up(node) && world.both_ways(owner_.host, node) && !there.answers_lost) {
+      const bool has_ended = output->has_ended;
+      for (const auto& line : std::exchange(output->lines, {})) command.on_output_line(line);
+      if (has_ended) break;
+    }
     if (deadline.over()) return no_answer("the agent did not answer in time");
     owner_.spend(Time{5000}, Time{5000});
   }
-  command.on_output_line(**answer);
   return ports::ShellResult{};
 }
 

@@ -69,8 +69,10 @@ model::Result<Rows> resume_replay(Session& session, const ports::Query& /*query*
 // In recovery, and since when it runs.
 model::Result<Rows> recovery_and_start(Session& session, const ports::Query& /*query*/) {
   const auto& self = session.server();
-  return Rows{.columns = {},
-              .rows = {{flag(self.phase == Phase::recovery), std::to_string(self.incarnation)}}};
+  return Rows{
+      .columns = {},
+      .rows = {{flag(self.phase == Phase::recovery), std::to_string(self.incarnation),
+                to_string(self.replayed()), to_string(self.received.value_or(model::Lsn{}))}}};
 }
 
 model::Result<Rows> promote(Session& session, const ports::Query& query) {
@@ -124,6 +126,7 @@ constexpr std::array kStatements{
     Statement{"pg_try_advisory_lock", try_lock},
     // No WAL file is deleted under a server.
     Statement{"WITH needed(lsn", no_rows},
+    Statement{"AND safe_wal_size <", no_rows},
     Statement{"pg_current_wal_flush_lsn", wal_and_slot},
     Statement{"pg_wal_replay_resume", resume_replay},
     // No reader holds up a replay, every role waits for standbys, and no login is put back.
@@ -166,6 +169,8 @@ constexpr std::array kStatements{
     // Only that its next ALTER SYSTEM may name it.
     Statement{"SET pgmahout.",
               [](Session&, const ports::Query&) -> model::Result<Rows> { return Rows{}; }},
+    Statement{"SET statement_timeout",
+              [](Session&, const ports::Query&) -> model::Result<Rows> { return Rows{}; }},
     Statement{"pg_reload_conf",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {
                 session.server().reload();
@@ -177,7 +182,7 @@ constexpr std::array kStatements{
                 return Rows{.columns = {},
                             .rows = {{flag(self.source() < 0),
                                       flag(self.received && *self.received >= self.replayed()),
-                                      to_string(self.replayed())}}};
+                                      to_string(self.replayed()), flag(false)}}};
               }},
     Statement{"pg_promote", promote},
     Statement{"pg_postmaster_start_time", recovery_and_start},
@@ -249,6 +254,11 @@ const Statement& statement_of(const std::string& text) {
 }  // namespace
 
 model::Result<Rows> Session::answer(const ports::Query& query) {
+  // It quotes a failover's record, so no two are alike.
+  if (query.text.starts_with("COPY (VALUES")) {
+    note_promotion(query.text);
+    return Rows{};
+  }
   return statement_of(query.text).answer(*this, query);
 }
 

@@ -60,7 +60,9 @@ model::Result<std::string> WitnessWal::read(const model::WalPosition& from, mode
     return std::unexpected(model::Error{.what = "the witness does not have the WAL file"});
   auto& pieces = owner_.world.pieces;
   pieces.emplace_back(writer_of(wal.branch, to), to);
-  return std::to_string(pieces.size() - 1);
+  auto bytes = std::to_string(pieces.size() - 1);
+  bytes.resize(to.bytes - from.lsn.bytes, ' ');
+  return bytes;
 }
 
 model::Result<void> WitnessWal::give_to_server(const ports::WalPiece& piece) {

@@ -176,14 +176,15 @@ std::vector<std::string> impurities(const fs::path& root, const Rooms& rooms) {
 const std::vector<Rooms>& layers_of_act() {
   static const std::vector<Rooms> kLayers{
       {"context", "back_off", "poll_until_stopped", "stopwatch"},
-      {"expiring_notes", "journal", "local_wal", "logical_senders", "manager", "network",
+      {"expiring_notes", "journal", "local_wal", "logical_senders", "long_work", "network",
        "troubles"},
+      {"manager"},
       {"login_keeper", "pooler", "process", "records", "reload"},
       {"fence"},
       {"witness_state"},
       {"ask_nodes"},
-      {"entrance", "lease", "move", "pause", "replication"},
-      {"backup", "logical", "restart", "switchover", "witness"},
+      {"entrance", "lease", "pause", "replication"},
+      {"backup", "logical", "move", "restart", "switchover", "witness"},
       {"clone", "failover"},
       {"cluster_restore", "prerequisites", "rejoin", "upgrade"},
       {"self_check"},

@@ -15,6 +15,15 @@
 - name: Restart the standby with the cluster's files
   ansible.builtin.include_tasks: restart.yml
 
+- name: Wait for as long as the standby replays a backlog
+  ansible.builtin.command:
+    argv: ["{{ adoption_layout.libexec }}/guard", replayed]
+    chdir: /
+  become: true
+  become_user: "{{ adoption_os_user }}"
+  changed_when: false
+  failed_when: false # the next task judges
+
 # Until then the old slot retains the WAL that the standby needs.
 - name: Wait until the standby streams through the new slot
   ansible.builtin.command:

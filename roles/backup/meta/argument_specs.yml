@@ -9,6 +9,10 @@ argument_specs:
         type: bool
         required: true
         description: Whether backups are enabled. If false, services that an earlier run started are stopped.
+      backup_test_directory:
+        type: str
+        default: ""
+        description: Where test restores put their copy of the data. If empty, beside the data.
       backup_layout:
         type: dict
         required: true

@@ -11,6 +11,15 @@
     rendered_files_manifest: "{{ backup_manifest }}"
     rendered_files_read: "{{ {'prepare_backups': __backup_state.loaded} if __backup_state.loaded is defined else {} }}"
 
+- name: Create the directory for test restores
+  ansible.builtin.file:
+    path: "{{ backup_test_directory }}/pgmahout-{{ inventory_hostname }}"
+    state: directory
+    owner: "{{ backup_os_user }}"
+    group: "{{ backup_os_user }}"
+    mode: "0700"
+  when: backup_test_directory | length > 0
+
 - name: Trust the backup host
   ansible.builtin.include_tasks: trust.yml
   when: backup_keeper | length > 0

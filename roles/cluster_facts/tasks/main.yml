@@ -72,7 +72,7 @@
   become: false
 
 # The files also hold private keys, which must not leave the node.
-- name: Read the certificates of the servers
+- name: Read the certificates of the servers, and the size of the disk
   ansible.builtin.command:
     argv:
       - sh
@@ -84,8 +84,13 @@
           test ! -e "$1/tls/$server.pem" ||
             sed -n '/^-----BEGIN CERTIFICATE/,/^-----END CERTIFICATE/p' "$1/tls/$server.pem"
         done
+        echo '|'
+        place=$2
+        until test -e "$place"; do place=$(dirname "$place"); done
+        timeout 20 df --output=size --block-size=1G "$place" | tr -dc 0-9
       - certificates
       - /etc/pgmahout
+      - "{{ cluster_facts_settings.pgmahout_postgresql_data_directory | default(__cluster_facts_usual_home, true) }}"
   register: __cluster_facts_certificates
   changed_when: false
   check_mode: false
@@ -97,6 +102,9 @@
       os_version: "{{ __cluster_facts_os_version | string }}"
       # Rounded, so that derived settings do not change when a new kernel takes a few MiB more or less.
       memory_mb: "{{ ansible_facts['memtotal_mb'] | int // 64 * 64 }}"
+      # Two digits, because the size of some file systems changes with their neighbours.
+      disk_mb: >-
+        {{ __cluster_facts_disk_gb | int // __cluster_facts_disk_step | int * __cluster_facts_disk_step | int * 1024 }}
       interface: "{{ __cluster_facts_devices[__cluster_facts_address] | default('') }}"
       devices: "{{ __cluster_facts_devices }}" # for a host whose name the renderer looks up
       ssh_host_keys: "{{ __cluster_facts_host_keys }}"

@@ -25,6 +25,9 @@ __cluster_facts_all_unresolved: >-
 __cluster_facts_os_version: >-
   {{ ansible_facts['distribution_version'] if ansible_facts['distribution'] == 'Ubuntu'
   else ansible_facts['distribution_major_version'] | regex_replace('^[^0-9].*', '') }}
+__cluster_facts_usual_home: "/var/lib/{{ 'postgresql' if ansible_facts['os_family'] == 'Debian' else 'pgsql' }}"
+__cluster_facts_disk_gb: "{{ __cluster_facts_certificates.stdout.split('|')[3] | trim | int }}"
+__cluster_facts_disk_step: "{{ 10 ** ([__cluster_facts_disk_gb | string | length - 2, 0] | max) }}"
 __cluster_facts_address: "{{ pgmahout_address | default(ansible_host | default(inventory_hostname, true), true) }}"
 # Maps each address to its device. Device names are never guessed (eth1, ens6, host0 ...).
 __cluster_facts_devices: >-

@@ -1,5 +1,5 @@
 ---
 operation_command: ""
 operation_words: []
-operation_timeout: 300
+operation_timeout: 0
 operation_only_look: false

@@ -20,8 +20,10 @@ argument_specs:
           The pgmahout binary on the controller. If empty, this tree's build is used, or else the installed one.
       operation_timeout:
         type: int
-        default: 300
-        description: Timeout in seconds. Running the command again completes an interrupted operation.
+        default: 0
+        description: >-
+          Timeout in seconds.
+          With 0 the command goes on while its work moves, and ends by itself when that stands still.
       operation_only_look:
         type: bool
         default: false

@@ -18,6 +18,16 @@
   failed_when: false # on failure the old files are restored below
   when: __postgresql_is_run_by_manager | bool
 
+- name: Wait for as long as the server replays a backlog
+  ansible.builtin.command:
+    argv: ["{{ postgresql_layout.libexec }}/guard", replayed]
+    chdir: /
+  become: true
+  become_user: "{{ postgresql_os_user }}"
+  changed_when: false
+  failed_when: false # the next task judges
+  when: __postgresql_restarted.msg is not defined
+
 - name: Wait until the server answers and, if a standby, streams
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--command=' ~ __postgresql_back_query] }}"

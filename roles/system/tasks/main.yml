@@ -10,7 +10,7 @@
     sysctl_file: /etc/sysctl.d/60-pgmahout.conf
     state: present
     reload: true
-  loop: "{{ system_sysctl | dict2items }}"
+  loop: "{{ __system_huge_pages | combine(system_sysctl) | dict2items }}"
   when: not __system_is_container | bool
 
 # These parameters are per network namespace, so they apply in containers too.

@@ -10,3 +10,9 @@ __system_time_units: [chrony.service, chronyd.service, ntpsec.service, ntp.servi
 __system_keeps_time: >-
   {{ __system_time_units | map('extract', system_units) | selectattr('active', 'defined')
   | selectattr('active', 'equalto', 'active') | list | length > 0 }}
+# Each session maps all of shared_buffers, and with small pages its page tables take 0.2 % of that. The kernel gathers
+# huge pages when PostgreSQL starts, and takes them back when it stops. So nothing is set aside while a server runs
+# without them. The number is a ceiling: half of the memory, in pages of 2 MiB.
+__system_huge_pages: >-
+  {{ {'vm.nr_overcommit_hugepages': (ansible_facts['memtotal_mb'] | int // 1024 * 256) | string}
+  if ansible_facts['memtotal_mb'] | default(0) | int >= 15000 and 'vm.nr_hugepages' not in system_sysctl else {} }}

@@ -2,4 +2,4 @@
 update_command: ""
 update_package: ""
 update_os_user: postgres
-update_wait_seconds: 400
+update_wait_seconds: 0

@@ -30,8 +30,8 @@ argument_specs:
         description: Operating system user of PostgreSQL.
       update_wait_seconds:
         type: int
-        default: 400
-        description: How long one restart or the switchover may take.
+        default: 0
+        description: How long one restart or the switchover may take. With 0, for as long as it moves.
   look:
     short_description: Ask pgmahout which updates each node would get
     description:

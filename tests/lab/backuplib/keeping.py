@@ -100,7 +100,8 @@ def no_change_waits_for_the_place(story: Story) -> None:
 
 
 def let_timers_fire(story: Story) -> None:
-    story.cluster.everywhere(lambda host: story.cluster.try_on(host, "systemctl", "start", "pgmahout-backup", seconds=900))
+    script = "systemctl start pgmahout-backup && systemctl start pgmahout-backup-test"
+    story.cluster.everywhere(lambda host: story.cluster.try_on(host, "sh", "-c", script, seconds=900))
 
 
 def timers_rest(story: Story) -> Fault:

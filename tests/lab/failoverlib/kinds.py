@@ -32,8 +32,9 @@ def deploy_with_backups(cluster: Cluster) -> None:
     Place(cluster).make()
     deploy(cluster)
     with phase("first backup"):
-        if not wait_for(lambda: "was intact" in " ".join(pgmahout(cluster, "status").said.split()), HANGS, 2):
-            raise Failed(f"no backup was tested: {pgmahout(cluster, 'status').said}")
+        wait_for(lambda: "last test restore:" in pgmahout(cluster, "status").said, HANGS, 2)
+        if "was intact" not in " ".join((said := pgmahout(cluster, "status").said).split()):
+            raise Failed(f"no backup was tested: {said}")
 
 
 @dataclass(frozen=True, eq=False)

@@ -23,6 +23,8 @@ struct FakeBackups : ports::Backups {
   std::vector<std::string> came;
   std::string refuses;  ///< why
   int prepared = 0;
+  std::size_t takes_together = 0;
+  std::size_t came_together = 0;
   std::function<void(const std::string& file)> on_push = [](const std::string&) {};
   std::function<std::map<std::string, ports::Arrivals>()> arrived;
 
@@ -41,6 +43,16 @@ struct FakeBackups : ports::Backups {
     if (refuses.empty()) came.push_back(fs::path(file).filename());
     return answer();
   }
+  std::size_t push_together(const model::SystemIdentifier& /*cluster*/,
+                            const std::string& /*directory*/, std::span<const std::string> names,
+                            const ports::OnPushed& on_pushed,
+                            const ports::Deadline& /*deadline*/) override {
+    names = names.first(refuses.empty() ? std::min(names.size(), takes_together) : 0);
+    came.insert(came.end(), names.begin(), names.end());
+    came_together += names.size();
+    std::ranges::for_each(names, on_pushed);
+    return names.size();
+  }
   model::Result<model::StoredBackups> list(const model::SystemIdentifier& /*cluster*/,
                                            const ports::Deadline& /*deadline*/) override {
     return model::StoredBackups{};
@@ -54,9 +66,10 @@ struct FakeBackups : ports::Backups {
                                const ports::Deadline& /*deadline*/) override {
     return {};
   }
-  model::Result<std::vector<model::ArchivedWal>> wal(const model::SystemIdentifier& /*cluster*/,
-                                                     const ports::Deadline& /*deadline*/) override {
-    return std::vector<model::ArchivedWal>{};
+  model::Result<ports::WalListing> wal(const model::SystemIdentifier& /*cluster*/,
+                                       model::Lsn /*since*/,
+                                       const ports::Deadline& /*deadline*/) override {
+    return ports::WalListing{};
   }
   model::Result<std::vector<model::StoredCluster>> clusters(
       const ports::Deadline& /*deadline*/) override {
@@ -125,6 +138,19 @@ TEST_CASE("archived WAL is pushed to the repository in order and leaves the queu
         std::vector<std::string>{"000000010000000000000004", "000000010000000000000005"});
   CHECK(at.left() == Names{});
   CHECK(at.backups.prepared == 1);
+}
+
+TEST_CASE("queued segments are pushed together, and those that are left over come after them") {
+  Archiving at;
+  at.archive_files(
+      {"000000010000000000000004", "000000010000000000000005", "000000010000000000000006"});
+  at.backups.takes_together = 2;
+  const auto context = at.node.context();
+  act::Archiver(context, at.backups).poll();
+  CHECK(at.backups.came_together == 2);
+  CHECK(at.backups.came.size() == 3);
+  CHECK(std::ranges::is_sorted(at.backups.came));
+  CHECK(at.left() == Names{});
 }
 
 TEST_CASE("a cluster counts as running only if its files keep arriving") {

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "observe/report_json.hpp"
+#include "ports/agent/wire.hpp"
 #include "ports/fake_clock.hpp"
 
 using namespace pgmahout;
@@ -96,4 +97,90 @@ TEST_CASE("a running server's answer has its lineage, beside the fields of older
   CHECK(read.follows == "n0");
   answer.erase("state");
   CHECK(observe::server_from_json(answer).value().server.value().position() == state.position());
+}
+
+namespace {
+
+/// Each run takes a second a line. After its lines the connection breaks, unless one is an answer.
+struct ScriptedAgent : ports::Shell {
+  FakeClock clock;
+  std::vector<std::vector<std::string>> runs;
+  std::vector<nlohmann::json> requests;
+
+  model::Result<ports::ShellResult> run(const ports::Target& /*target*/,
+                                        const ports::Command& command,
+                                        const ports::Deadline& deadline) override {
+    requests.push_back(nlohmann::json::parse(command.input));
+    for (const auto& line : requests.size() <= runs.size() ? runs.at(requests.size() - 1)
+                                                           : std::vector<std::string>{}) {
+      clock.sleep_for(std::chrono::seconds(1));
+      if (deadline.over()) break;
+      command.on_output_line(line);
+    }
+    return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer, .what = "cut"});
+  }
+  model::Result<nlohmann::json> copy(const ports::Deadline& deadline) {
+    return agent::Client(*this, {"node"})
+        .call_as_job({.node = "n1", .ssh = {}}, {{"operation", "clone"}}, deadline, {});
+  }
+};
+
+constexpr const char* kMoving = R"({"moving":""})";
+constexpr const char* kResult = R"({"result":{}})";
+
+}  // namespace
+
+TEST_CASE(
+    "an agent whose work moves gets more time than its caller had, and a silent one does not") {
+  for (const char* line : {kMoving, "noise"}) {
+    ScriptedAgent node;
+    node.runs = {std::vector<std::string>(60, line)};
+    node.runs.front().emplace_back(kResult);
+    const auto answer = agent::Client(node, {"node"})
+                            .call({.node = "n1", .ssh = {}}, {{"operation", "fence"}},
+                                  ports::Deadline(node.clock, std::chrono::seconds(5)));
+    CHECK(answer.has_value() == (line == kMoving));
+  }
+}
+
+TEST_CASE("a copy is found again after a break, but not waited for without end") {
+  ScriptedAgent node;
+  const ports::Deadline deadline(node.clock, std::chrono::hours(1));
+  SUBCASE("a short break") {
+    node.runs = {{kMoving}, {}, {}, {kMoving, kResult}};
+    CHECK(node.copy(deadline));
+    CHECK(node.requests.front().at("job") == node.requests.back().at("job"));
+  }
+  SUBCASE("a host that is gone") {
+    node.runs = {{kMoving}};
+    const auto begun = node.clock.now();
+    CHECK(node.copy(deadline).error().hint.contains("may be going on"));
+    CHECK(node.clock.since(begun) < 2 * agent::kLongestBreak);
+  }
+  SUBCASE("a host that was never reached") {
+    CHECK(!node.copy(deadline));
+    CHECK(node.requests.size() == 1);
+  }
+  SUBCASE("an older agent") {
+    node.runs = {{R"({"error":{"kind":"invalid","what":"operation clone has no field \"job\""}})"},
+                 {kResult}};
+    CHECK(node.copy(deadline));
+    CHECK(!node.requests.back().contains("job"));
+  }
+  SUBCASE("the user's own limit cancels it") {
+    node.runs = {std::vector<std::string>(60, kMoving), {kResult}};
+    CHECK(!node.copy(deadline.strictly_within(std::chrono::seconds(10))));
+    CHECK(node.requests.back().at("operation") == "cancel");
+  }
+}
+
+TEST_CASE("any bytes of WAL come through one line") {
+  std::string bytes;
+  for (int first = 0; first < 256; ++first)
+    for (const char second : {'\n', '\x1b', '0', '1', '\t'})
+      bytes += {static_cast<char>(first), second};
+  const nlohmann::json piece{{"progress", {{"raw", bytes}, {"histories", {{"2", "1\t0/1\tx\n"}}}}}};
+  const auto line = agent::to_protocol_line(piece);
+  CHECK(!line.contains('\n'));
+  CHECK((agent::from_protocol_line(line) == piece));
 }

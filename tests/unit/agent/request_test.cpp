@@ -90,6 +90,7 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"backup", Caller::node},
                                                   {"backups", Caller::node},
                                                   {"beliefs", Caller::node},
+                                                  {"cancel", Caller::node},
                                                   {"clone", Caller::node},
                                                   {"clusters", Caller::controller},
                                                   {"contents", Caller::controller},
@@ -148,7 +149,8 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"ways", Caller::node},
                                                   {"catch-up", Caller::node},
                                                   {"witness-freeze", Caller::node},
-                                                  {"witness-wal", Caller::node}};
+                                                  {"witness-wal", Caller::node},
+                                                  {"work", Caller::node}};
   for (const auto& operation : agent::operations()) {
     CAPTURE(operation.name);
     REQUIRE(askers.contains(operation.name));

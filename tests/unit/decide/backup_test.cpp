@@ -156,6 +156,8 @@ TEST_CASE("missing WAL makes a hole, up to the next backup behind it") {
     return times;
   };
   CHECK(holes() == Times{{60, 90}});
+  CHECK(decide::holes_in(there, wal, way, kSegment, {9 * kSegment}).empty());
+  CHECK(decide::holes_in(there, wal, way, kSegment, {6 * kSegment}).size() == 1);
   wal.push_back({"000000020000000000000007", 70});
   wal.push_back({"000000020000000000000008", 80});
   CHECK(holes().empty());

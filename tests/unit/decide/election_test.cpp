@@ -142,3 +142,17 @@ TEST_CASE("on five nodes nobody takes the timeline that a silent node has claime
   seen.nodes.at(3) = silent(3);
   CHECK(objection().contains("most nodes take no part"));
 }
+
+TEST_CASE("of standbys with the same WAL the one without a backlog wins, unless a person wishes") {
+  constexpr std::uint64_t kEnd = 500U << 20U;
+  model::Observation frozen{{silent(0), standby(1, kEnd), standby(2, kEnd)}};
+  frozen.nodes.at(2).server->replay = {kEnd};
+  frozen.nodes.at(1).server->replay = {kEnd - 1000};
+  CHECK(elected(frozen.nodes).candidates == std::vector{1, 2});
+  frozen.nodes.at(1).server->replay = {1000};
+  CHECK(elected(frozen.nodes).candidates == std::vector{2, 1});
+  CHECK(decide::elect({.frozen = frozen, .lost_id = 0, .proposed_id = 1, .is_wish = true})
+            .candidates == std::vector{1, 2});
+  frozen.nodes.at(1).server->receive = {kEnd + 8};
+  CHECK(elected(frozen.nodes).candidates == std::vector{1, 2});
+}

@@ -165,3 +165,18 @@ TEST_CASE("a logical slot arrives if the successor has a usable copy") {
   copy.synced = true;
   CHECK(change_to_n1(reported, true, false).allowed());
 }
+
+TEST_CASE("a failover takes as long as the backlog of the standby that must confirm its commits") {
+  Reported reported;
+  CHECK(!readiness_of(reported).failover_seconds);
+  reported.node(0).takeover_ms = 4000;
+  CHECK(readiness_of(reported).failover_seconds == 4);
+  CHECK(readiness_of(reported).waits_for.empty());
+  reported.node(0).server->standbys.front().lag_bytes = 400'000'000;
+  reported.node(1).replay_bytes_per_second = 4'000'000;
+  CHECK(readiness_of(reported).failover_seconds == 104);
+  CHECK(readiness_of(reported).waits_for == "n1");
+  reported.cluster.replication.synchronous = model::Synchronous::off;
+  reported.cluster.replication.durability = model::Durability::preferred;
+  CHECK(readiness_of(reported).failover_seconds == 4);
+}

@@ -533,9 +533,13 @@ TEST_CASE("each rule, broken alone, is reported alone, with position, node or ke
 }
 
 TEST_CASE("every rule that refuses has a violation above") {
-  std::set<std::string_view> tested{
-      "maintained",       "heartbeat-works",         "distinct-priorities",
-      "room-beside-data", "hba-client-certificates", "pool-new-sessions"};  // they only warn
+  std::set<std::string_view> tested{"maintained",
+                                    "heartbeat-works",
+                                    "distinct-priorities",
+                                    "room-beside-data",
+                                    "hba-client-certificates",
+                                    "pool-new-sessions",
+                                    "databases-multiply-sessions"};  // they only warn
   const auto all = violations();
   for (const auto& violation : all) tested.insert(violation.rule);
   std::set<std::string_view> known;
@@ -552,6 +556,19 @@ TEST_CASE("the good inventory breaks no rule and warns of nothing") {
   const auto loaded = load_sample({});
   REQUIRE(loaded.has_value());
   CHECK(loaded->warnings.empty());
+}
+
+TEST_CASE("many databases get a warning, unless a role's sessions serve them all") {
+  std::string many =
+      "    pgmahout_haproxy: true\n    pgmahout_pgbouncer: true\n    pgmahout_databases:\n";
+  for (int each = 0; each < 300; ++each) many += "      - name: shop" + std::to_string(each) + "\n";
+  const auto warned = load_sample(with(many));
+  REQUIRE(warned.has_value());
+  REQUIRE(warned->warnings.size() == 1);
+  CHECK(warned->warnings.front().contains("pgmahout_pgbouncer_shares_sessions"));
+  CHECK(load_sample(with(many + "    pgmahout_pgbouncer_shares_sessions: true\n"))
+            .value()
+            .warnings.empty());
 }
 
 TEST_CASE("an access rule that cannot hold gets a warning") {

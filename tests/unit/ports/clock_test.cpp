@@ -75,3 +75,57 @@ TEST_CASE("a slowed clock stretches sleeps and deadlines alike, and never goes b
   CHECK(shown - before >= Duration{9});
   CHECK(clock.now() >= shown);
 }
+
+TEST_CASE("progress renews every limit around it, and none beside it") {
+  FakeClock clock;
+  const Deadline whole(clock, Duration{1000});
+  const auto work = whole.within(Duration{300});
+  const auto beside = whole.within(Duration{300});
+  for (int step = 0; step < 10; ++step) {
+    clock.sleep_for(Duration{200});
+    work.note_progress();
+  }
+  CHECK(work.remaining() == Duration{300});
+  CHECK(whole.remaining() == Duration{1000});
+  CHECK(beside.over());
+}
+
+TEST_CASE("a limit that a person has set ends work that moves") {
+  FakeClock clock;
+  const auto work =
+      Deadline(clock, Duration{1000}).strictly_within(Duration{500}).within(Duration{300});
+  for (int step = 0; step < 3; ++step) {
+    clock.sleep_for(Duration{200});
+    work.note_progress();
+  }
+  CHECK(work.over());
+}
+
+TEST_CASE("a watched deadline lasts while the work moves, and ends when it stands still") {
+  FakeClock clock;
+  const auto still_from = clock.now() + Duration{60000};
+  int looks = 0;
+  const auto work = Deadline(clock, Duration{5000}).watching([&] {
+    ++looks;
+    return clock.now() <= still_from;
+  });
+  CHECK_FALSE(wait_until([] { return false; }, work, Duration{100}));
+  CHECK(clock.since(still_from) == Duration{5000});
+  CHECK(looks == 65);
+}
+
+TEST_CASE("work apart outlasts its caller's time and stop, and still tells of its progress") {
+  FakeClock clock;
+  std::stop_source stop;
+  std::string heard;
+  const auto caller =
+      Deadline(clock, Duration{100}, stop.get_token()).telling([&](const std::string& words) {
+        heard = words;
+      });
+  const auto work = caller.apart(Duration{1000});
+  clock.sleep_for(Duration{500});
+  stop.request_stop();
+  CHECK(work.remaining() == Duration{500});
+  work.note_progress("half");
+  CHECK(heard == "half");
+}

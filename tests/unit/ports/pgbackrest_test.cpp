@@ -1,10 +1,13 @@
 #include "node/ports/local/pgbackrest.hpp"
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include <cstring>
 #include <filesystem>
+#include <mutex>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "fake_clock.hpp"
 #include "node/ports/local/wal_end.hpp"
@@ -52,11 +55,16 @@ struct FakeShell : Shell {
   std::optional<ShellResult> next;  ///< the answer to repo-get, if it has one of its own
   std::string line;
   int runs = 0;
+  std::function<std::string(const std::string& path)> listing;  ///< of repo-ls, if set
+  std::mutex mutex;
 
   model::Result<ShellResult> run(const Target& /*target*/, const Command& command,
                                  const Deadline& /*deadline*/) override {
+    const std::lock_guard lock(mutex);
     ++runs;
     line = quote(command.argv);
+    if (listing && line.contains("repo-ls"))
+      return ShellResult{.output = listing(command.argv.back())};
     return next && line.contains("repo-get") ? *next : answer;
   }
 };
@@ -126,9 +134,15 @@ TEST_CASE("a read error of pgBackRest is reported in one line") {
 }
 
 TEST_CASE("the progress of a backup is read from pgBackRest's output") {
-  CHECK(local::percent_in("P01 DETAIL: backup file /data/base/1/1255 (608KB, 12.34%) checksum a") ==
-        12);
-  CHECK(local::percent_in("P00   INFO: new backup label = 20261221-124138F") == std::nullopt);
+  BackupProgress progress;
+  CHECK(local::add_file_in("P01 DETAIL: backup file /data/base/1/1255 (608KB, 12.50%) checksum a",
+                           progress));
+  CHECK((progress.percent == 12 && progress.bytes == 608UL * 1024 &&
+         progress.total == 8UL * 608 * 1024));
+  CHECK(local::add_file_in(
+      "P02 DETAIL: restore file /d/2 (bundle 1/16384, 1.5GB, 99.00%) checksum a", progress));
+  CHECK(progress.bytes == (608 + 1536 * 1024) * 1024);
+  CHECK(!local::add_file_in("P00   INFO: new backup label = 20261221-124138F", progress));
 }
 
 TEST_CASE("only pgBackRest's own remote commands are accepted") {
@@ -179,7 +193,7 @@ TEST_CASE("a standby reads the primary's files over SSH, and no secret is on the
         "'--pg1-socket-path=/run' '--pg1-user=Super User' --backup-standby '--cmd-ssh=/etc/ssh' "
         "'--pg2-host=192.0.2.2' '--pg2-host-port=2222' '--pg2-host-user=postgres' "
         "'--pg2-path=/data' '--pg2-port=5433' '--pg2-socket-path=/run' '--pg2-user=Super User' "
-        "'--type=diff' '--log-level-console=detail' backup");
+        "'--type=diff' '--log-level-console=detail' '--archive-timeout=14400' backup");
 }
 
 TEST_CASE("a restore in place copies only the differences, along one timeline") {
@@ -261,7 +275,7 @@ TEST_CASE("the archive's files and the clusters are read from pgBackRest's listi
   const auto came = local::arrivals_in(
       R"({"77":{"type":"path"},"77/15-1/pgmahout.json":{"time":8},)"
       R"("77/15-1/0000000100000000/000000010000000000000002-49.zst":{"time":6}})");
-  CHECK((came.size() == 1 && came.at("77").of_wal == 6 && came.at("77").of_any == 8));
+  CHECK((came.of_wal == 6 && came.of_any == 8));
 }
 
 TEST_CASE("any bytes of a dump come through JSON") {
@@ -276,7 +290,7 @@ TEST_CASE("any bytes of a dump come through JSON") {
 TEST_CASE("a truncated list of WAL is not taken for a list without gaps") {
   Backed backed;
   backed.shell.answer = {.output = kInfo, .truncated = true};
-  CHECK(!backed.backups.wal(backed.cluster, backed.deadline).has_value());
+  CHECK(!backed.backups.wal(backed.cluster, {}, backed.deadline).has_value());
   CHECK(backed.shell.line.ends_with("repo-ls archive/77/15-1"));
 }
 
@@ -284,13 +298,13 @@ TEST_CASE("the archive's id comes from the last list, and is asked again after a
   Backed backed;
   backed.shell.answer = {.output = kInfo};
   CHECK(backed.backups.list(backed.cluster, backed.deadline).has_value());
-  CHECK(backed.backups.wal(backed.cluster, backed.deadline).has_value());
+  CHECK(backed.backups.wal(backed.cluster, {}, backed.deadline).has_value());
   CHECK(backed.backups.read(backed.cluster, "00000002.history", backed.deadline).has_value());
   CHECK(backed.shell.runs == 3);
   backed.shell.answer = {.exit_status = 103};
   CHECK(!backed.backups.list(backed.cluster, backed.deadline).has_value());
   backed.shell.answer = {.output = kNewerInfo};
-  CHECK(backed.backups.wal(backed.cluster, backed.deadline).has_value());
+  CHECK(backed.backups.wal(backed.cluster, {}, backed.deadline).has_value());
   CHECK(backed.shell.line.ends_with("repo-ls archive/77/17-1"));
 }
 
@@ -303,4 +317,31 @@ TEST_CASE("the backup host makes the backup if the options name one") {
                             {.node = "n0", .options = options, .locks = etc / "locks"});
   CHECK(backups.make(backed.cluster, {}, backed.deadline).has_value());
   CHECK(backed.shell.line == "/login -p 2222 -l u keeper back-up 77 full n0");
+}
+
+TEST_CASE("of two million WAL files only the folders from a position on are listed") {
+  Backed backed;
+  backed.shell.answer = {.output = kInfo};
+  std::set<std::string> asked;
+  backed.shell.listing = [&](const std::string& path) {
+    asked.insert(path);
+    nlohmann::json entries{{".", {{"type", "path"}}}};
+    if (path != "archive/77/15-1") {
+      entries[path.substr(path.rfind('/') + 1) + "00000007-ab.zst"] = {{"time", 5}};
+      return entries.dump();
+    }
+    for (int log = 0; log < 8000; ++log)
+      entries[fmt::format("00000001{:08X}", log)] = {{"type", "path"}};
+    // A restore has gone back.
+    entries["0000000200000010"] = {{"type", "path"}};
+    return entries.dump();
+  };
+  const auto wal =
+      backed.backups.wal(backed.cluster, {std::uint64_t{7998} << 32U}, backed.deadline);
+  REQUIRE(wal);
+  CHECK(!wal->is_whole);
+  CHECK(wal->files.size() == 3);
+  CHECK(asked == std::set<std::string>{"archive/77/15-1", "archive/77/15-1/0000000100001F3E",
+                                       "archive/77/15-1/0000000100001F3F",
+                                       "archive/77/15-1/0000000200000010"});
 }

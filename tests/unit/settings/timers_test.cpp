@@ -26,6 +26,8 @@ TEST_CASE("in every profile votes meet, heartbeats fit and connects end in time"
     CHECK(t.search_primary_node_timeout <= std::chrono::seconds{20});
     // A standby asks a silent primary again before that has given the standby up.
     CHECK(t.wal_receiver_timeout / 2 < t.wal_sender_timeout);
+    // A disk that only counts as slow drops no standby.
+    CHECK(t.wal_sender_timeout >= t.disk_timeout);
   }
 }
 
@@ -39,8 +41,6 @@ TEST_CASE("in every profile a primary that is cut off has ended before another i
           settings::quorum_loss_noticed(t) + t.fence_after + t.stop_bound);
     CHECK(settings::slowest_fence(t) + milliseconds{500} <= t.promotion_wait);
     CHECK(settings::fence_precedes_promotion(t));
-    // Both signs of life are gone when the slower of them is: the quorum is the slower one.
-    CHECK(t.wal_sender_timeout < settings::quorum_loss_noticed(t));
   }
 }
 

@@ -24,19 +24,15 @@ std::string asking_user() {
 
 }  // namespace
 
-model::Result<std::string> order_switchover(
-    const Reach& reach, const SwitchoverOrder& order, const ports::Deadline& deadline,
-    const std::function<void(const std::string&)>& on_step) {
+model::Result<std::string> order_switchover(const Reach& reach, const SwitchoverOrder& order,
+                                            const ports::Deadline& deadline,
+                                            const OnProgress& on_progress) {
   nlohmann::json request{{"operation", "switchover"},
                          {"from", order.from},
                          {"to", order.to},
                          {"asked_by", asking_user()}};
   if (order.end_transactions) request["end_transactions"] = true;
-  const auto ask = [&] {
-    return call(reach, order.leader, request, deadline, [&](const nlohmann::json& message) {
-      on_step(model::field<std::string>(message, "step", ""));
-    });
-  };
+  const auto ask = [&] { return call(reach, order.leader, request, deadline, on_progress); };
   auto answer = ask();
   // An older agent refuses the field before it does anything.
   if (!answer && answer.error().kind == model::ErrorKind::invalid &&

@@ -7,8 +7,8 @@
 
 namespace pgmahout::agent {
 
-/// The time limit for a switchover, until the old primary is a standby. It includes up to ten
-/// minutes for the old primary to flush its buffers, during which clients keep writing.
+/// How long a switchover may go without a sign of progress. Without SSH between the nodes, a
+/// checkpoint gives none for up to ten minutes.
 inline constexpr ports::Duration kSwitchoverTimeout{750000};
 
 /// The watchdog leader that runs the switchover, the old primary and the new one.
@@ -19,10 +19,10 @@ struct SwitchoverOrder {
   bool end_transactions = false;  ///< those that keep PgBouncer from holding its clients back
 };
 
-/// Has the Pgpool-II leader's node run the switchover, and returns the new primary's name. Reports
-/// each step to `on_step` as a sentence.
-[[nodiscard]] model::Result<std::string> order_switchover(
-    const Reach& reach, const SwitchoverOrder& order, const ports::Deadline& deadline,
-    const std::function<void(const std::string&)>& on_step);
+/// Has the Pgpool-II leader's node run the switchover, and returns the new primary's name.
+[[nodiscard]] model::Result<std::string> order_switchover(const Reach& reach,
+                                                          const SwitchoverOrder& order,
+                                                          const ports::Deadline& deadline,
+                                                          const OnProgress& on_progress);
 
 }  // namespace pgmahout::agent

@@ -45,4 +45,14 @@ model::Result<nlohmann::json> call(const Reach& reach, const model::Node& node,
   return answer;
 }
 
+model::Result<nlohmann::json> call_as_job(const Reach& reach, const model::Node& node,
+                                          const nlohmann::json& request,
+                                          const ports::Deadline& deadline,
+                                          const OnProgress& on_progress) {
+  Client client(reach.shell, reach.argv);
+  auto answer = client.call_as_job(reach.target_of(node), request, deadline, on_progress);
+  if (!answer && answer.error().node.empty()) answer.error().node = node.name;
+  return answer;
+}
+
 }  // namespace pgmahout::agent

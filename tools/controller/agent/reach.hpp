@@ -38,4 +38,10 @@ struct Reach {
                                                  const ports::Deadline& deadline,
                                                  const OnProgress& on_progress = {});
 
+/// The same for a copy, which outlives a break of the connection.
+[[nodiscard]] model::Result<nlohmann::json> call_as_job(const Reach& reach, const model::Node& node,
+                                                        const nlohmann::json& request,
+                                                        const ports::Deadline& deadline,
+                                                        const OnProgress& on_progress);
+
 }  // namespace pgmahout::agent

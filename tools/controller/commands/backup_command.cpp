@@ -59,13 +59,18 @@ model::Result<model::StoredBackups> make(const BackupOptions& options, const Bac
   if (!pair) return std::unexpected(pair.error());
   const std::string work = pair->maker + " is backing up the data of " + pair->primary;
   std::optional<StatusLine> line(work);
+  bool has_words = false;  // an older agent tells only a percentage
   const auto answer = asked.order(
       pair->maker,
       {{"operation", "backup"},
        {"kind", options.full ? "full" : "diff"},
        {"primary", pair->primary}},
       kBackupTimeout, [&](const nlohmann::json& progress) {
-        line.emplace(fmt::format("{}: {} %", work, model::field(progress, "percent", 0)));
+        has_words = has_words || progress.contains("work");
+        if (progress.contains("work"))
+          line.emplace(pair->maker + " is " + model::field<std::string>(progress, "work", ""));
+        else if (!has_words)
+          line.emplace(fmt::format("{}: {} %", work, model::field(progress, "percent", 0)));
       });
   if (!answer) return std::unexpected(answer.error());
   const auto made = observe::backup_from_json(*answer);

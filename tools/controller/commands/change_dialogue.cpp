@@ -8,6 +8,7 @@
 #include "controller/decide/changes/preconditions.hpp"
 #include "controller/ports/local/standard_terminal.hpp"
 #include "controller/report/change_output.hpp"
+#include "model/json.hpp"
 
 namespace pgmahout::cli {
 
@@ -113,6 +114,18 @@ void ask_what_stays(Access& access, const decide::Evidence& evidence, const Prim
 
 void print_step(const ChangeOptions& options, const std::string& step) {
   if (!options.json) std::cerr << step << "\n" << std::flush;
+}
+
+agent::OnProgress progress_printer(const ChangeOptions& options) {
+  return [&options, next = ports::TimePoint()](const nlohmann::json& progress) mutable {
+    constexpr ports::Duration kWorkLineInterval{10000};
+    if (progress.contains("step"))
+      print_step(options, model::field<std::string>(progress, "step", ""));
+    const auto now = ports::SystemClock().now();
+    if (!progress.contains("work") || now < next) return;
+    next = now + kWorkLineInterval;
+    print_step(options, model::field<std::string>(progress, "work", ""));
+  };
 }
 
 model::Result<void> show_proposal(const ChangeOptions& options, const model::Proposal& proposal) {

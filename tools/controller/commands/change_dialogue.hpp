@@ -9,6 +9,7 @@
 #include "controller/model/change.hpp"
 #include "decide/status/evidence.hpp"
 #include "model/exit_code.hpp"
+#include "ports/agent/client.hpp"
 
 namespace pgmahout::cli {
 
@@ -72,5 +73,9 @@ void ask_what_stays(Access& access, const decide::Evidence& evidence, const Prim
 
 /// Prints a progress message, except with --json.
 void print_step(const ChangeOptions& options, const std::string& step);
+
+/// For an agent's progress: prints each step, and every ten seconds how far long work has come. The
+/// options must outlive it.
+[[nodiscard]] agent::OnProgress progress_printer(const ChangeOptions& options);
 
 }  // namespace pgmahout::cli

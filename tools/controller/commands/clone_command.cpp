@@ -16,12 +16,15 @@ namespace pgmahout::cli {
 namespace {
 
 constexpr ports::Duration kClonePlanTimeout{30000};
+// An older agent does not tell of its progress.
+constexpr std::chrono::hours kCloneStandstill{24};
 
 struct CloneOptions {
   ChangeOptions change;
   std::vector<std::string> nodes;
   std::string from;
   bool replace = false;
+  bool discard_first = false;
   bool start = true;
   bool from_backups = false;
   std::string max_rate;
@@ -62,6 +65,7 @@ nlohmann::json request_of(const CloneOptions& options, const std::string& primar
                          {"start", options.start}};
   if (!options.max_rate.empty()) request["max_rate"] = options.max_rate;
   if (options.from_backups) request["from_backups"] = true;
+  if (options.discard_first) request["discard_first"] = true;
   return request;
 }
 
@@ -82,7 +86,10 @@ class Clone {
   Clone(const CloneOptions& options, Access& access)
       : options_(options),
         access_(access),
-        deadline_(access.clock(), std::chrono::seconds(options.deadline_seconds), stop_.token()) {}
+        deadline_(access.clock(), kCloneStandstill, stop_.token()) {
+    if (options.deadline_seconds > 0)
+      deadline_ = deadline_.strictly_within(std::chrono::seconds(options.deadline_seconds));
+  }
 
   [[nodiscard]] model::ExitCode run() {
     auto seen = agent::ask_servers(access_.reach(), access_.runner(), access_.cluster(),
@@ -92,11 +99,14 @@ class Clone {
     const auto primary = decide::sole_primary(seen, access_.cluster().replication, options_.from);
     const auto forecasts = primary ? foresee(*primary) : std::vector<decide::CloneForecast>{};
     if (deadline_.stopped()) return model::ExitCode::interrupted;
-    const Change change{.proposal = decide::propose_clone(access_.cluster(), primary, forecasts,
-                                                          options_.from_backups),
-                        .question = "Make these nodes standbys of " + primary.value_or("") + "?",
-                        .make = [&] { return make(*primary); },
-                        .stop = stop_.token()};
+    const Change change{
+        .proposal =
+            decide::propose_clone(access_.cluster(), primary, forecasts, options_.from_backups),
+        .question =
+            "Make these nodes standbys of " + primary.value_or("") + "?" +
+            (options_.discard_first ? " Their data are deleted before the copy begins." : ""),
+        .make = [&] { return make(*primary); },
+        .stop = stop_.token()};
     return confirm_and_apply(options_.change, change);
   }
 
@@ -131,7 +141,7 @@ class Clone {
   [[nodiscard]] model::Result<nlohmann::json> clone_one(const std::string& name,
                                                         const std::string& primary,
                                                         CloneDisplay& display) {
-    auto answer = agent::call(
+    auto answer = agent::call_as_job(
         access_.reach(), *access_.cluster().find(name), request_of(options_, primary), deadline_,
         [&](const nlohmann::json& progress) { display.progress(name, progress); });
     display.finished(name, answer);
@@ -169,15 +179,20 @@ void add_clone(CLI::App& app, Action& action) {
   command->add_option("--from", options->from, "The primary (default: ask the nodes)");
   command->add_flag("--from-backups", options->from_backups,
                     "Copy from the latest backup, to keep the load off the primary");
-  command->add_flag(
+  auto* replace = command->add_flag(
       "--replace", options->replace,
       "Discard an existing data directory of this cluster unless it is a healthy standby");
+  command
+      ->add_flag("--discard-first", options->discard_first,
+                 "Delete the old data before the copy, for a disk that cannot hold both")
+      ->needs(replace);
   command->add_flag("--start,!--no-start", options->start,
                     "Start PostgreSQL and wait until it streams (default)");
   command->add_option("--max-rate", options->max_rate,
                       "Rate limit per copy: kB/s, or a number with k or M");
-  command->add_option("--deadline", options->deadline_seconds, "Time limit in seconds")
-      ->default_val(43200)
+  command
+      ->add_option("--deadline", options->deadline_seconds,
+                   "Time limit in seconds (default: none, while the copy moves)")
       ->check(CLI::Range(1, 86400));
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }

@@ -11,8 +11,8 @@
 
 namespace pgmahout::cli {
 
-/// Shows parallel copies on standard error: progress bars on a terminal, otherwise only each
-/// result. Thread-safe.
+/// Shows parallel copies on standard error: progress bars on a terminal, otherwise a line now
+/// and then. Thread-safe.
 class CloneDisplay {
  public:
   /// With `quiet` nothing is shown.
@@ -25,9 +25,12 @@ class CloneDisplay {
   struct Line {
     report::CopyProgress progress;
     std::chrono::steady_clock::time_point since;
+    std::chrono::steady_clock::time_point has_bar;  ///< until then
+    std::chrono::steady_clock::time_point next_words;
   };
 
   Line& line_of(const std::string& node);
+  void show_work(Line& line, const std::string& words);
   void draw();
 
   bool quiet_;

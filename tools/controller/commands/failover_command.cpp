@@ -48,7 +48,8 @@ model::Result<model::ChangeResult> fail_over(const FailoverOptions& options, Acc
                                {"allow_data_loss", options.allow_data_loss}};
   print_step(options.change, "running the failover on " + where.name);
   const auto answer = agent::call(access.reach(), where, request,
-                                  ports::Deadline(access.clock(), kFailoverTimeout, change.stop));
+                                  ports::Deadline(access.clock(), kFailoverTimeout, change.stop),
+                                  progress_printer(options.change));
   if (!answer) return std::unexpected(answer.error());
   return failover_result(*answer, access.clock().since(begun).count());
 }

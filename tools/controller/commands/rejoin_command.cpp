@@ -42,7 +42,7 @@ model::Result<model::ChangeResult> rejoin_node(const RejoinOptions& options, Acc
                                                const std::string& primary, const Change& change) {
   const auto begun = access.clock().now();
   CloneDisplay display({options.node}, options.change.json);
-  const auto answer = agent::call(
+  const auto answer = agent::call_as_job(
       access.reach(), *access.cluster().find(options.node), request_to_follow(primary, false),
       ports::Deadline(access.clock(), kRejoinTimeout, change.stop),
       [&](const nlohmann::json& message) { display.progress(options.node, message); });

@@ -127,7 +127,8 @@ class Restart {
     print_step(options_.change, "restarting " + node.name);
     const auto answer =
         agent::call(access_.reach(), node, {{"operation", "restart"}, {"primary", primary.name}},
-                    ports::Deadline(access_.clock(), kRestartTimeout, stop_.token()));
+                    ports::Deadline(access_.clock(), kRestartTimeout, stop_.token()),
+                    progress_printer(options_.change));
     if (!answer) return std::unexpected(answer.error());
     return wait_until_used(node);
   }
@@ -182,7 +183,7 @@ class Restart {
         access_.reach(),
         {*leader, order.primary->name, order.successor->name, options_.end_transactions},
         ports::Deadline(access_.clock(), agent::kSwitchoverTimeout, stop_.token()),
-        [&](const std::string& step) { print_step(options_.change, step); });
+        progress_printer(options_.change));
     if (!primary) return std::unexpected(with_rest(primary.error(), order.primary->name, begun));
     return model::ChangeResult{.what = "restarted; " + *primary + " is primary now",
                                .primary = *primary};

@@ -66,7 +66,7 @@ void add_target_options(CLI::App& command, RestoreOptions& options);
                                                              const std::string& cluster,
                                                              const std::stop_token& stop);
 
-/// Prints a node's restore progress: one line per step, and a percentage on a terminal.
+/// Prints a node's restore progress: one line per step, and on a terminal how far it has come.
 class RestoreSteps {
  public:
   RestoreSteps(std::string node, bool silent) : node_(std::move(node)), silent_(silent) {}
@@ -74,11 +74,14 @@ class RestoreSteps {
   void print(const nlohmann::json& progress) {
     if (silent_) return;
     const auto step = model::field<std::string>(progress, "step", "");
-    line_.reset();
     if (!step.empty()) {
+      line_.reset();
       step_ = step;
       std::cerr << node_ << ": " << step << "\n" << std::flush;
-    } else {
+    } else if (progress.contains("work")) {
+      has_words_ = true;
+      line_.emplace(node_ + ": " + model::field<std::string>(progress, "work", ""));
+    } else if (!has_words_) {
       line_.emplace(
           fmt::format("{}: {}, {} %", node_, step_, model::field(progress, "percent", 0)));
     }
@@ -88,6 +91,7 @@ class RestoreSteps {
   std::string node_;
   bool silent_;
   std::string step_;
+  bool has_words_ = false;  ///< an older agent tells only a percentage
   std::optional<StatusLine> line_;
 };
 

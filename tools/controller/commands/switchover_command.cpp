@@ -90,7 +90,7 @@ class Switchover {
     const auto& proposal = change_.proposal;
     const auto primary = agent::order_switchover(
         access_.reach(), {*leader_, proposal.from, proposal.to, options_.end_transactions},
-        deadline, [&](const std::string& step) { print_step(options_.change, step); });
+        deadline, progress_printer(options_.change));
     if (!primary) return std::unexpected(primary.error());
     const auto took = access_.clock().since(begun).count();
     return model::ChangeResult{.what = *primary + " is primary, and all nodes follow it",

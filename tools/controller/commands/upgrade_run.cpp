@@ -96,9 +96,7 @@ class UpgradeRun {
       return std::unexpected(model::Error{.what = "the inventory has no node " + name});
     const auto answer =
         agent::call(access_.reach(), *node, request_for(step), within(kUpgradePhaseTimeout),
-                    [&](const nlohmann::json& progress) {
-                      print_step(options_.change, model::field<std::string>(progress, "step", ""));
-                    });
+                    progress_printer(options_.change));
     if (!answer) return std::unexpected(answer.error());
     summary_ = model::field<std::string>(*answer, "summary", "");
     const auto now =

@@ -49,7 +49,8 @@ class NodeFacts {
     if (fact.key == "interface")
       return node_->interface.empty() ? text(fact, node_->interface) : void();
     if (fact.key == "devices") return devices(fact);
-    if (fact.key == "memory_mb") return memory(fact);
+    if (fact.key == "memory_mb") return size(fact, node_->memory_mb);
+    if (fact.key == "disk_mb") return size(fact, node_->disk_mb);
     if (fact.key == "ssh_host_keys") return keys(fact);
     if (fact.key == "in_use") return flag(fact, node_->in_use);
     if (fact.key == "postgresql_certificate")
@@ -104,10 +105,10 @@ class NodeFacts {
     target = *fact.value->text();
   }
 
-  void memory(const Entry& fact) {
+  void size(const Entry& fact, std::int64_t& target) {
     const auto number = settings::as_integer(*fact.value);
     if (!number || *number < 0) return refuse(fact, "must be a number of MiB");
-    if (node_->memory_mb == 0) node_->memory_mb = *number;
+    if (target == 0) target = *number;
   }
 
   void keys(const Entry& fact) {

@@ -55,6 +55,7 @@ void add_facts(model::Node& node, const model::Facts& facts) {
   node.os_family = facts.os_family;
   node.os_version = facts.os_version;
   if (node.memory_mb == 0) node.memory_mb = facts.memory_mb;
+  node.disk_mb = facts.disk_mb;
   if (node.interface.empty()) node.interface = facts.interface;
   if (node.ssh_host_keys.empty()) node.ssh_host_keys = facts.ssh_host_keys;
 }

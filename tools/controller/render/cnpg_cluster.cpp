@@ -13,6 +13,7 @@
 #include "render/postgresql_parameters.hpp"
 #include "render/subject.hpp"
 #include "settings/derived.hpp"
+#include "settings/disk_limits.hpp"
 #include "settings/parameter_value.hpp"
 #include "settings/scalars.hpp"
 
@@ -38,7 +39,7 @@ Section own_parameters(const model::Cluster& cluster) {
   const auto in_mb = [](std::int64_t size) { return fmt::format("{}MB", size); };
   return {.parameters = {{"max_connections", std::to_string(connections)},
                          {"max_wal_senders", std::to_string(cluster.postgresql.max_wal_senders)},
-                         {"max_slot_wal_keep_size", cluster.postgresql.max_slot_wal_keep_size},
+                         {"max_slot_wal_keep_size", settings::slot_wal_limit(cluster)},
                          {"shared_buffers", in_mb(sizes.shared_buffers)},
                          {"work_mem", in_mb(sizes.work_mem)},
                          {"maintenance_work_mem", in_mb(sizes.maintenance_work_mem)},

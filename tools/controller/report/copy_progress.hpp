@@ -3,7 +3,12 @@
 #include <cstdint>
 #include <string>
 
+#include "model/amounts.hpp"
+
 namespace pgmahout::report {
+
+using model::human_bytes;
+using model::human_time;
 
 /// The progress of one copy.
 struct CopyProgress {
@@ -16,11 +21,5 @@ struct CopyProgress {
 
 /// One line of at most `width` columns: node, bar, bytes, rate, time left.
 [[nodiscard]] std::string copy_progress_line(const CopyProgress& progress, std::size_t width);
-
-/// "1.4 GiB", "23 MiB", "512 KiB".
-[[nodiscard]] std::string human_bytes(std::uint64_t bytes);
-
-/// "0:42", "1:03:20".
-[[nodiscard]] std::string human_time(std::uint64_t seconds);
 
 }  // namespace pgmahout::report

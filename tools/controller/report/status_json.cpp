@@ -93,6 +93,7 @@ std::string status_json(const model::ClusterStatus& status, int exit_code) {
       {"readiness",
        {{"failover", status.readiness.no_failover.empty()},
         {"no_failover", or_null(status.readiness.no_failover)},
+        {"failover_seconds", or_null(status.readiness.failover_seconds)},
         {"rejoin", !status.primary.empty() && status.readiness.no_rejoin.empty()},
         {"no_rejoin", or_null(status.readiness.no_rejoin)}}},
       {"nodes", nodes},

@@ -31,9 +31,11 @@ std::string pause_line(const ClusterStatus& status, const TextStyle& style) {
 // Without a primary the findings say all.
 std::string readiness_lines(const ClusterStatus& status, const TextStyle& style) {
   if (status.primary.empty()) return "";
-  const auto& [no_failover, no_rejoin] = status.readiness;
+  const auto& [no_failover, no_rejoin, seconds, waits_for] = status.readiness;
   std::string text = no_failover.empty() ? "a failover would work now"
                                          : "a failover would NOT work now: " + no_failover;
+  if (seconds) text += fmt::format(" in about {} s", *seconds);
+  if (!waits_for.empty()) text += ", because " + waits_for + " must replay its backlog first";
   if (!no_rejoin.empty())
     text += "; the old primary would NOT come back by itself: " + no_rejoin;
   else if (no_failover.empty())

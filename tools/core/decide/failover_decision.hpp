@@ -17,6 +17,7 @@ struct PgpoolCall {
   std::string host;         ///< %h
   int new_main_id = -1;     ///< %m: failover: its proposal; follow_primary: the new primary
   int old_primary_id = -1;  ///< %P
+  bool is_wish = false;     ///< the proposal is a person's, not Pgpool-II's
 };
 
 enum class FailoverAction : std::uint8_t {

@@ -104,6 +104,7 @@ struct BackupSurvey {
   BackupHoles holes;
   WalReach reach;
   std::uint64_t segment_bytes = kUsualSegmentBytes;
+  Lsn since;  ///< gaps before it were not looked for
 };
 
 /// Where a node's WAL ends.

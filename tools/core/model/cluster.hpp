@@ -105,6 +105,7 @@ struct Node {
   bool in_use = false;         ///< facts: it is a node of the cluster already
   std::string os_version;      ///< facts: "12" of Debian 12; empty: unknown
   std::int64_t memory_mb = 0;  ///< facts: MiB of memory; 0: unknown
+  std::int64_t disk_mb = 0;    ///< facts: the size of the file system of its data; 0: unknown
   std::string interface;       ///< facts: the network device that holds address; empty: unknown
   std::vector<std::string> ssh_host_keys;  ///< facts: "ssh-ed25519 AAAA..." lines without a host
   std::string postgresql_certificate;      ///< facts: PostgreSQL's current one; empty: none
@@ -235,7 +236,8 @@ inline constexpr const char* kPoolerRole = "pgmahout_pooler";
 struct Pooler {
   bool wanted = false;
   std::uint16_t port = 6432;
-  int pool_size = 0;  ///< server sessions of one node for one database; 0: derived
+  int pool_size = 0;             ///< server sessions of one node for one database; 0: derived
+  bool shares_sessions = false;  ///< pool_size counts for a role in all databases together
 };
 
 /// The one address of clients, beside Cluster::vip. See model/entrance.hpp.
@@ -294,6 +296,8 @@ struct Backup {
   Schedule test_restore;
   int keep_days = 14;
   int processes = 2;
+  std::string test_directory;  ///< empty: beside the data
+  int test_mb_per_second = 0;  ///< 0: no limit
 
   [[nodiscard]] bool wanted() const { return !target.empty(); }
   /// The days with a backup of either kind, as in a Schedule.

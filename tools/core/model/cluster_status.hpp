@@ -77,6 +77,9 @@ struct NodeStatus {
 struct Readiness {
   std::string no_failover;
   std::string no_rejoin;
+  /// From a power loss of the primary to the next commit; nothing: unknown, or no failover.
+  std::optional<std::int64_t> failover_seconds;
+  std::string waits_for;  ///< the standby whose backlog makes that longer than usual
 };
 
 /// A logical slot of the primary.

@@ -118,6 +118,7 @@ void stored_fields(Proxy& proxy, auto& visit) {
 void stored_fields(Pooler& pooler, auto& visit) {
   visit("port", pooler.port);
   visit("pool_size", pooler.pool_size);
+  visit.optional("shares_sessions", pooler.shares_sessions, pooler.shares_sessions);
 }
 
 void stored_fields(Entrance& entrance, auto& visit) {
@@ -139,6 +140,8 @@ void stored_fields(Backup& backup, auto& visit) {
   visit("keep_days", backup.keep_days);
   visit("processes", backup.processes);
   visit.optional("trial", backup.test_restore);
+  visit.optional("test_directory", backup.test_directory, !backup.test_directory.empty());
+  visit.optional("test_mb_per_second", backup.test_mb_per_second, backup.test_mb_per_second > 0);
 }
 
 void stored_fields(Monitoring& monitoring, auto& visit) {
@@ -175,6 +178,7 @@ void stored_fields(Node& node, auto& visit) {
   visit("os_family", node.os_family);
   visit("os_version", node.os_version);
   visit("memory_mb", node.memory_mb);
+  visit.optional("disk_mb", node.disk_mb, node.disk_mb > 0);
   visit("interface", node.interface);
   visit("ssh_host_keys", node.ssh_host_keys);
   visit.optional("witness", node.witness, node.witness);

@@ -22,6 +22,7 @@ struct Facts {
   std::int64_t memory_mb = 0;
   std::string interface;  ///< the network device that holds the node's address; empty: none does
   std::vector<std::string> ssh_host_keys;  ///< "ssh-ed25519 AAAA...", without comment
+  std::int64_t disk_mb = 0;                ///< as site.yml has found it; older agents do not tell
 };
 
 /// One row of pg_settings.

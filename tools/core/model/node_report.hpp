@@ -143,6 +143,9 @@ inline constexpr const char* kClientsLockedTrouble = "clients-locked";
 inline constexpr const char* kPagesTrouble = "pages";
 inline constexpr const char* kStuckTrouble = "stuck";
 inline constexpr const char* kKeptTrouble = "kept";
+inline constexpr const char* kWorkTrouble = "work";  ///< none really: long work and its progress
+inline constexpr const char* kRoomTrouble = "room";  ///< for a new copy
+inline constexpr const char* kSmallPagesTrouble = "small-pages";
 inline constexpr const char* kEntranceTrouble = "entrance";
 inline constexpr const char* kLookupTrouble = "lookup";
 inline constexpr const char* kSlotsTrouble = "slots";
@@ -171,6 +174,8 @@ struct NodeReport {
   bool rejects = false;                         ///< the server runs, and answers with an error
   std::vector<Trouble> troubles;
   bool ran_as_primary = false;  ///< by its control file; only of a server that runs and is silent
+  std::optional<std::int64_t> takeover_ms;  ///< from a power loss to a standby without backlog
+  std::optional<std::int64_t> replay_bytes_per_second;  ///< when it last had a backlog
 
   /// Its note of that topic, or null.
   [[nodiscard]] const Trouble* trouble(std::string_view topic) const;

@@ -12,6 +12,12 @@
 
 namespace pgmahout::model {
 
+/// Measured on two slow cores. It stands in until a node has measured its own speed.
+inline constexpr std::int64_t kUsualReplayBytesPerSecond = 64'000'000;
+
+/// Less WAL than this is replayed in a moment, and says nothing about a standby.
+inline constexpr std::uint64_t kNotableBacklog = 16U << 20U;
+
 /// One answer of a running server about itself. A node name is empty where its address is empty or
 /// belongs to no node of the cluster.
 struct ServerState {
@@ -44,6 +50,9 @@ struct ServerState {
   bool is_shut_in = false;    ///< as primary it would not serve: no port leads to it, or no room
   bool is_damaged = false;    ///< it has seen a damaged page
 
+  /// It has restarted, and is at work on WAL of its own disk. That may reach beyond position().
+  bool hides_its_end = false;
+
   /// Whether it would make a good primary, as far as its own node knows.
   [[nodiscard]] bool is_sound() const { return !is_shut_in && !is_damaged; }
 
@@ -52,6 +61,8 @@ struct ServerState {
   [[nodiscard]] WalPosition position() const {
     return {timeline, in_recovery ? std::max(receive, replay) : write};
   }
+  /// The bytes that a standby has and must still replay.
+  [[nodiscard]] std::uint64_t backlog() const { return position().lsn.bytes - replay.bytes; }
   /// The node whose commits this standby confirmed last.
   [[nodiscard]] const std::string& confirmed_to() const {
     return follows.empty() ? followed : follows;

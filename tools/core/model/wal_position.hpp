@@ -19,6 +19,8 @@ struct Lsn {
   auto operator<=>(const Lsn&) const = default;
 };
 
+inline constexpr Lsn kLastLsn{~std::uint64_t{0}};
+
 /// Reads PostgreSQL's "16/B374D848"; anything else is an error of kind invalid.
 [[nodiscard]] Result<Lsn> parse_lsn(std::string_view text);
 

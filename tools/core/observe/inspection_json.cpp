@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "model/json.hpp"
 #include "observe/json_codec.hpp"
 #include "observe/report_json.hpp"
 
@@ -136,11 +137,16 @@ model::Result<model::NodeInspection> inspection_from_json(const nlohmann::json& 
   return std::move(answer->node);
 }
 
-nlohmann::json facts_to_json(const model::Facts& facts) { return facts; }
+nlohmann::json facts_to_json(const model::Facts& facts) {
+  nlohmann::json document = facts;
+  if (facts.disk_mb > 0) document["disk_mb"] = facts.disk_mb;
+  return document;
+}
 
 model::Result<model::Facts> facts_from_json(const nlohmann::json& document) {
   auto facts = read_part<model::Facts>(document);
   if (!facts) return facts;
+  facts->disk_mb = model::field<std::int64_t>(document, "disk_mb", 0);
   if (const auto checked = check_family(*facts); !checked) return std::unexpected(checked.error());
   return facts;
 }

@@ -53,6 +53,8 @@ void each_later_part(Report& report, const Visit& visit) {
   visit("rejects", report.rejects);
   visit("troubles", report.troubles);
   visit("ran_as_primary", report.ran_as_primary);
+  visit("takeover_ms", report.takeover_ms);
+  visit("replay_bytes_per_second", report.replay_bytes_per_second);
   if (report.fence) visit("needs_copy", report.fence->needs_copy);
   if (report.pause) visit("pause_owner", report.pause->owner);
   if (report.server) {

@@ -3,6 +3,7 @@
 #include <fmt/chrono.h>
 
 #include <algorithm>
+#include <atomic>
 #include <condition_variable>
 #include <ctime>
 #include <mutex>
@@ -11,6 +12,8 @@
 namespace pgmahout::ports {
 
 namespace {
+
+constexpr Duration kProgressLookInterval{1000};
 
 struct ClockPace {
   int factor = 1;
@@ -61,11 +64,36 @@ std::chrono::system_clock::time_point SystemClock::wall_time() const {
   return std::chrono::system_clock::now();
 }
 
-Deadline::Deadline(Clock& clock, Duration duration, std::stop_token stop)
-    : Deadline(clock, clock.now() + duration, std::move(stop)) {}
+struct Deadline::Limit {
+  std::shared_ptr<Limit> outer;
+  bool is_apart = false;            ///< the outer limits do not end it
+  std::optional<Duration> renewal;  ///< the time that progress grants
+  std::atomic<TimePoint> end = TimePoint::max();
+  OnProgress on_progress;
+  std::function<bool()> has_moved;
+  std::atomic<TimePoint> next_look = TimePoint::max();
 
-Deadline::Deadline(Clock& clock, TimePoint end, std::stop_token stop)
-    : clock_(&clock), end_(end), stop_(std::move(stop)) {}
+  void note_progress(const Clock& clock, const std::string& words) {
+    for (Limit* each = this; each != nullptr; each = each->outer.get()) {
+      if (each->renewal) each->end = clock.now() + *each->renewal;
+      if (each->on_progress) each->on_progress(words);
+    }
+  }
+
+  // One thread looks at a time, and the look may itself wait.
+  void look(const Clock& clock) {
+    auto due = next_look.load();
+    if (clock.now() < due || !next_look.compare_exchange_strong(due, TimePoint::max())) return;
+    if (has_moved()) note_progress(clock, "");
+    next_look = clock.now() + kProgressLookInterval;
+  }
+};
+
+Deadline::Deadline(Clock& clock, Duration duration, std::stop_token stop)
+    : clock_(&clock), limit_(std::make_shared<Limit>()), stop_(std::move(stop)) {
+  limit_->renewal = duration;
+  limit_->end = clock.now() + duration;
+}
 
 bool Deadline::over() const { return remaining() == Duration::zero(); }
 
@@ -73,12 +101,54 @@ bool Deadline::stopped() const { return stop_.stop_requested(); }
 
 Duration Deadline::remaining() const {
   if (stopped()) return Duration::zero();
-  const auto left = std::chrono::duration_cast<Duration>(end_ - clock_->now());
-  return std::max(left, Duration::zero());
+  const auto next = [](const Limit* each) { return each->is_apart ? nullptr : each->outer.get(); };
+  for (Limit* each = limit_.get(); each != nullptr; each = next(each))
+    if (each->has_moved) each->look(*clock_);
+  auto end = TimePoint::max();
+  for (const Limit* each = limit_.get(); each != nullptr; each = next(each))
+    end = std::min(end, each->end.load());
+  return std::max(std::chrono::duration_cast<Duration>(end - clock_->now()), Duration::zero());
 }
 
-Deadline Deadline::within(Duration cap) const {
-  return {*clock_, std::min(end_, clock_->now() + cap), stop_};
+Deadline Deadline::inside(std::optional<Duration> length) const {
+  Deadline inner = *this;
+  inner.limit_ = std::make_shared<Limit>();
+  inner.limit_->outer = limit_;
+  inner.limit_->renewal = length;
+  if (length) inner.limit_->end = clock_->now() + *length;
+  return inner;
+}
+
+Deadline Deadline::within(Duration cap) const { return inside(cap); }
+
+Deadline Deadline::strictly_within(Duration cap) const {
+  auto inner = inside(cap);
+  inner.limit_->renewal.reset();
+  return inner;
+}
+
+Deadline Deadline::apart(Duration duration, std::stop_token stop) const {
+  auto inner = inside(duration);
+  inner.limit_->is_apart = true;
+  inner.stop_ = std::move(stop);
+  return inner;
+}
+
+void Deadline::note_progress(const std::string& words) const {
+  limit_->note_progress(*clock_, words);
+}
+
+Deadline Deadline::watching(std::function<bool()> has_moved) const {
+  auto inner = inside(std::nullopt);
+  inner.limit_->has_moved = std::move(has_moved);
+  inner.limit_->next_look = clock_->now() + kProgressLookInterval;
+  return inner;
+}
+
+Deadline Deadline::telling(OnProgress on_progress) const {
+  auto inner = inside(std::nullopt);
+  inner.limit_->on_progress = std::move(on_progress);
+  return inner;
 }
 
 void Deadline::sleep(Duration longest) const {

@@ -1,6 +1,9 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
+#include <memory>
+#include <optional>
 #include <stop_token>
 #include <string>
 
@@ -48,25 +51,46 @@ class SystemClock : public Clock {
 
 /// The time limit and stop request of a whole operation. It is passed down, and each call uses its
 /// own limit or the remaining time, whichever is less. The clock must outlive it.
+///
+/// Work that grows with the data notes its progress. Every limit around it then begins anew, and so
+/// ends that work only when it stands still.
 class Deadline {
  public:
+  /// Gets the progress in words, or nothing.
+  using OnProgress = std::function<void(const std::string&)>;
+
   Deadline(Clock& clock, Duration duration, std::stop_token stop = {});
 
   [[nodiscard]] bool over() const;                    ///< time is up, or a stop was requested
   [[nodiscard]] bool stopped() const;                 ///< a stop was requested
   [[nodiscard]] Duration remaining() const;           ///< never negative; 0 when stopped
   [[nodiscard]] Deadline within(Duration cap) const;  ///< the same, but at most cap from now
+  /// Like within(), but no progress moves that end.
+  [[nodiscard]] Deadline strictly_within(Duration cap) const;
+  /// With a time and a stop request of its own. Its progress still counts for this one.
+  [[nodiscard]] Deadline apart(Duration duration, std::stop_token stop = {}) const;
+
+  void note_progress(const std::string& words = "") const;
+  /// The same, and notes progress whenever `has_moved` says so. That is asked while somebody waits,
+  /// first after a second and then at most once a second.
+  [[nodiscard]] Deadline watching(std::function<bool()> has_moved) const;
+  /// The same, and passes its progress on. Several threads may call `on_progress` at once.
+  [[nodiscard]] Deadline telling(OnProgress on_progress) const;
+
   /// Milliseconds for poll(2), short enough to notice a stop.
   [[nodiscard]] int poll_timeout() const;
   /// Sleeps that long, but not past the deadline or a stop request.
   void sleep(Duration longest) const;
   [[nodiscard]] Clock& clock() const { return *clock_; }
+  [[nodiscard]] const std::stop_token& stop_token() const { return stop_; }
 
  private:
-  Deadline(Clock& clock, TimePoint end, std::stop_token stop);
+  struct Limit;
+
+  [[nodiscard]] Deadline inside(std::optional<Duration> length) const;
 
   Clock* clock_;
-  TimePoint end_;
+  std::shared_ptr<Limit> limit_;
   std::stop_token stop_;
 };
 

@@ -49,6 +49,8 @@ struct Command {
   std::function<void(std::string_view)> on_error_line;   ///< each line of standard error, whole
   std::size_t output_limit = std::size_t{4} << 20U;      ///< bytes kept of each stream; more is cut
   Duration to_end{0};  ///< time to exit after the SIGINT of a stop request; local only
+  /// Its work grows with the data, so its reading and writing count as progress; local only.
+  bool is_long = false;
 };
 
 /// The result of a command that exited by itself.

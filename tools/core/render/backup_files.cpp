@@ -146,16 +146,22 @@ Files units(const Subject& subject) {
   const auto archive = quote_systemd_value(cluster.postgresql.archive_directory);
   const bool is_directory = cluster.backup.target.starts_with('/');
   const auto target = quote_systemd_value(is_directory ? cluster.backup.target : layout.state);
-  for (const auto* word : {&archive, &target})
+  const auto& given = cluster.backup.test_directory;
+  const auto place = quote_systemd_value(given.empty() ? cluster.postgresql.data_directory : given);
+  for (const auto* word : {&archive, &target, &place})
     if (!*word) return std::unexpected(word->error());
   std::vector<RenderedFile> files;
   for (const auto& [unit, template_name] :
        {std::pair(layout.archive_service + ".service", "archive.service"),
         std::pair(layout.backup_service + ".service", "backup.service"),
+        std::pair(layout.backup_service + "-test.service", "backup_test.service"),
         std::pair(layout.backup_service + ".timer", "backup.timer")}) {
     TemplateData data;
     data.set("program", layout.libexec + "/backup");
     data.set("mounts", *archive + " " + *target);
+    data.set("place", *place);
+    data.set("is_paced", cluster.backup.test_mb_per_second > 0);
+    data.set("rate", std::to_string(cluster.backup.test_mb_per_second));
     data.set("name", unit.substr(0, unit.find('.')));
     files.push_back({.stage = Stage::backup,
                      .destination = "/etc/systemd/system/" + unit,

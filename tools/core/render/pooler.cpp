@@ -36,6 +36,9 @@ TemplateData pooler_data(const Subject& subject) {
   data.set("socket", layout.pooler_socket);
   data.set("role", model::kPoolerRole);
   data.set("pool_size", std::to_string(settings::pooler_pool_size(cluster)));
+  data.set("sessions_of_role", std::to_string(settings::pooler_sessions_of_role(cluster)));
+  data.set("shares_sessions", cluster.pooler.shares_sessions);
+  data.set("lookup_sessions", std::to_string(settings::kSharedLookupSessions));
   data.set("encrypts", cluster.tls.mode != model::TlsMode::off);
   data.set("verifies", cluster.tls.mode == model::TlsMode::required);
   data.set("certificate", layout.tls + model::kPostgresqlCertificateFile);

@@ -14,6 +14,7 @@
 #include "render/template.hpp"
 #include "render/tls_files.hpp"
 #include "settings/derived.hpp"
+#include "settings/disk_limits.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::render {
@@ -59,6 +60,8 @@ constexpr std::array<OwnedParameter, 29> kPostgresqlOwned{{
     {"wal_receiver_timeout", "it is derived from pgmahout_failover_profile"},
 }};
 
+constexpr int kFirstWithLz4 = 15;
+
 std::string megabytes(std::int64_t value) { return fmt::format("{}MB", value); }
 std::string milliseconds(std::chrono::milliseconds value) {
   return fmt::format("{}ms", value.count());
@@ -103,7 +106,10 @@ Section dead_peers(const Subject& subject) {
 
 Section memory(const Subject& subject) {
   const auto sizes =
-      memory_settings(subject.node.memory_mb, settings::max_connections(subject.cluster));
+      memory_settings(subject.node.memory_mb, settings::max_connections(subject.cluster),
+                      {.shared_buffers = static_cast<std::int64_t>(
+                           settings::given_size(subject.cluster, "shared_buffers", 0).megabytes),
+                       .largest_wal = settings::largest_wal_mb(subject.cluster)});
   return {.title = "Memory",
           .note = subject.node.memory_mb == 0
                       ? std::string("The machine's memory is not known: what fits everywhere.")
@@ -120,23 +126,24 @@ Section memory(const Subject& subject) {
 
 Section replication(const Subject& subject) {
   const auto& postgresql = subject.cluster.postgresql;
-  return {
-      .title = "Replication",
-      .note =
-          "Any node may become primary, so all have the same. What makes a node a standby\n"
-          "(primary_conninfo, primary_slot_name) is state: postgresql.auto.conf. So is\n"
-          "synchronous_standby_names: set before standbys stream, it would stop every commit.\n"
-          "After a backend's crash the server ends, and whether it may start again as primary\n"
-          "is asked first; left on, restart_after_crash would ask nobody.",
-      .parameters = {{"wal_level", postgresql.logical_slots ? "logical" : "replica"},
-                     {"hot_standby", "on"},
-                     {"wal_log_hints", "on"},
-                     {"restart_after_crash", "off"},
-                     {"full_page_writes", "on"},
-                     {"max_wal_senders", std::to_string(postgresql.max_wal_senders)},
-                     {"max_replication_slots", std::to_string(postgresql.max_replication_slots)},
-                     {"max_slot_wal_keep_size", postgresql.max_slot_wal_keep_size},
-                     {"recovery_target_timeline", "latest"}}};
+  return {.title = "Replication",
+          .note =
+              "Any node may become primary, so all have the same. What makes a node a standby\n"
+              "(primary_conninfo, primary_slot_name) is state: postgresql.auto.conf. So is\n"
+              "synchronous_standby_names: set before standbys stream, it would stop every commit.\n"
+              "After a backend's crash the server ends, and whether it may start again as primary\n"
+              "is asked first; left on, restart_after_crash would ask nobody.",
+          .parameters = {
+              {"wal_level", postgresql.logical_slots ? "logical" : "replica"},
+              {"hot_standby", "on"},
+              {"wal_log_hints", "on"},
+              {"restart_after_crash", "off"},
+              {"full_page_writes", "on"},
+              {"wal_compression", postgresql.version.major_number >= kFirstWithLz4 ? "lz4" : "on"},
+              {"max_wal_senders", std::to_string(postgresql.max_wal_senders)},
+              {"max_replication_slots", std::to_string(postgresql.max_replication_slots)},
+              {"max_slot_wal_keep_size", settings::slot_wal_limit(subject.cluster)},
+              {"recovery_target_timeline", "latest"}}};
 }
 
 Section logical_slots(const Subject& subject) {

@@ -4,6 +4,7 @@
 #include "render/quote.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
+#include "settings/disk_limits.hpp"
 
 namespace pgmahout::render {
 
@@ -13,7 +14,7 @@ Files wal_scripts(const Subject& subject) {
   TemplateData data;
   data.set("archive", *archive);
   data.set("kilobytes",
-           std::to_string(model::wal_kilobytes(subject.cluster.postgresql.archive_size)));
+           std::to_string(model::wal_kilobytes(settings::archive_limit(subject.cluster))));
   std::vector<RenderedFile> files;
   for (const auto& [name, destination] : {std::pair("archive_wal", archive_script(subject.layout)),
                                           std::pair("restore_wal", restore_script(subject.layout))})

@@ -120,6 +120,16 @@ constexpr std::array kBackupRows{
             .default_text = "2",
             .doc = "How many files are compressed in parallel. Low by default, because the node "
                    "has other work."},
+    Setting{.key = "pgmahout_backup_test_directory",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kPathOrNone, [](Target& t, std::string v) { t.cluster->backup.test_directory = std::move(v); }},
+            .default_text = "",
+            .doc = "Where the test restore and `restore --table` put their copy of the data, such as a disk of its own. Empty: beside the data, which needs their size again."},
+    Setting{.key = "pgmahout_backup_test_mb_per_second",
+            .scope = Scope::cluster,
+            .type = IntegerType{0, 100000, [](Target& t, std::int64_t v) { t.cluster->backup.test_mb_per_second = static_cast<int>(v); }},
+            .default_text = "0",
+            .doc = "How fast the scheduled test restore may read and write its disk. 0: it only yields to other work, which not every disk's scheduler can arrange."},
     Setting{.key = "pgmahout_copy_key",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {

@@ -9,8 +9,12 @@
 #include <string>
 #include <string_view>
 
+#include "model/lower_case.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"
+#include "settings/disk_limits.hpp"
+#include "settings/parameter_facts.hpp"
+#include "settings/parameter_value.hpp"
 
 namespace pgmahout::settings {
 
@@ -23,6 +27,9 @@ std::int64_t number_of(const model::Pgpool& pgpool, const std::string& name,
   if (found == pgpool.settings.end()) return otherwise;
   return model::leading_number<std::int64_t>(found->second).value_or(otherwise);
 }
+
+// PgBouncer may open so many for a database beyond its pool, to look passwords up.
+constexpr std::int64_t kLookupSessions = 2;
 
 // Keeps max_connections, which needs a restart, constant for three to five nodes.
 constexpr std::size_t kRoomForNodes = 5;
@@ -47,10 +54,21 @@ std::int64_t pooled_by_memory(const model::Cluster& cluster) {
   return smallest >= 3 * kGibibyte ? 128 : 64;
 }
 
-// One for each node and each database of the inventory.
+// One for each node and each database of the inventory. Shared sessions count by roles, of which
+// few are busy at once.
 std::int64_t pooler_pools(const model::Cluster& cluster) {
-  return std::ssize(cluster.nodes) *
-         std::max<std::int64_t>(1, std::ssize(cluster.postgresql.databases));
+  constexpr std::int64_t kMostBusyRoles = 4;
+  const auto& postgresql = cluster.postgresql;
+  const auto pools = cluster.pooler.shares_sessions
+                         ? std::min<std::int64_t>(kMostBusyRoles, std::ssize(postgresql.users))
+                         : std::ssize(postgresql.databases);
+  return std::ssize(cluster.nodes) * std::max<std::int64_t>(1, pools);
+}
+
+// Of all nodes.
+std::int64_t lookup_sessions(const model::Cluster& cluster) {
+  return cluster.pooler.shares_sessions ? std::ssize(cluster.nodes) * kSharedLookupSessions
+                                        : pooler_pools(cluster) * kLookupSessions;
 }
 
 std::int64_t beside_pooler(const model::Cluster& cluster) {
@@ -65,7 +83,7 @@ std::int64_t least_with_pooler(const model::Cluster& cluster) {
   constexpr std::int64_t kSmallestPool = 8;
   if (!cluster.pooler.wanted) return 0;
   const std::int64_t size = cluster.pooler.pool_size > 0 ? cluster.pooler.pool_size : kSmallestPool;
-  return beside_pooler(cluster) + pooler_pools(cluster) * (size + kLookupSessions);
+  return beside_pooler(cluster) + pooler_pools(cluster) * size + lookup_sessions(cluster);
 }
 
 // A different secret for each purpose; none of them reveals the key.
@@ -132,14 +150,22 @@ std::int64_t pool_connections(const model::Cluster& cluster) {
 std::int64_t pooler_pool_size(const model::Cluster& cluster) {
   constexpr std::int64_t kLargestPool = 50;
   if (cluster.pooler.pool_size > 0) return cluster.pooler.pool_size;
-  const std::int64_t room = max_connections(cluster) - kSpare - beside_pooler(cluster);
-  return std::clamp<std::int64_t>(
-      room / std::max<std::int64_t>(1, pooler_pools(cluster)) - kLookupSessions, 1, kLargestPool);
+  const std::int64_t room =
+      max_connections(cluster) - kSpare - beside_pooler(cluster) - lookup_sessions(cluster);
+  return std::clamp<std::int64_t>(room / std::max<std::int64_t>(1, pooler_pools(cluster)), 1,
+                                  kLargestPool);
 }
 
 std::int64_t pooler_connections(const model::Cluster& cluster) {
   if (!cluster.pooler.wanted) return 0;
-  return pooler_pools(cluster) * (pooler_pool_size(cluster) + kLookupSessions);
+  return pooler_pools(cluster) * pooler_pool_size(cluster) + lookup_sessions(cluster);
+}
+
+std::int64_t pooler_sessions_of_role(const model::Cluster& cluster) {
+  const auto size = pooler_pool_size(cluster);
+  if (cluster.pooler.shares_sessions) return size;
+  return std::max(
+      size, max_connections(cluster) - kSpare - beside_pooler(cluster) - lookup_sessions(cluster));
 }
 
 int derived_max_connections(const model::Cluster& cluster) {
@@ -153,6 +179,15 @@ int derived_max_connections(const model::Cluster& cluster) {
       kSpare;
   const std::int64_t rounded = (needed + kStep - 1) / kStep * kStep;
   return static_cast<int>(std::clamp(rounded, kLeast, kMost));
+}
+
+WrittenSize given_size(const model::Cluster& cluster, const std::string& parameter,
+                       double default_megabytes) {
+  const auto* facts = postgresql_facts(parameter, cluster.postgresql.version.major_number);
+  for (const auto& [name, value] : cluster.postgresql.settings)
+    if (facts != nullptr && model::lower_case(name) == parameter)
+      return {name, read_number(*facts, value).value_or(0) / (facts->unit == "8kB" ? 128 : 1)};
+  return {"", default_megabytes};
 }
 
 model::Secret derived_pcp_password(const model::Cluster& cluster) {
@@ -178,7 +213,7 @@ model::Secret derived_replica_password(const model::Cluster& cluster) {
 }
 
 std::string wal_kept_for_replica(const model::Cluster& cluster) {
-  const auto& for_slots = cluster.postgresql.max_slot_wal_keep_size;
+  const auto for_slots = slot_wal_limit(cluster);
   return for_slots == "-1" ? model::Postgresql{}.max_slot_wal_keep_size : for_slots;
 }
 

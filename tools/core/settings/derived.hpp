@@ -24,11 +24,16 @@ namespace pgmahout::settings {
 [[nodiscard]] std::int64_t pool_size(const model::Cluster& cluster);
 [[nodiscard]] std::int64_t reserved_sessions(const model::Cluster& cluster);
 
-/// Sessions that PgBouncer may open for a database beyond its pool, to look passwords up.
-inline constexpr std::int64_t kLookupSessions = 2;
+/// With shared sessions: those of one PgBouncer for looking passwords up, in all databases
+/// together.
+inline constexpr std::int64_t kSharedLookupSessions = 8;
 
 /// The size of each of PgBouncer's pools: what the inventory says, or what fits.
 [[nodiscard]] std::int64_t pooler_pool_size(const model::Cluster& cluster);
+
+/// The sessions that one PgBouncer may open for one role in all databases together. Without shared
+/// sessions that is all the room that max_connections leaves.
+[[nodiscard]] std::int64_t pooler_sessions_of_role(const model::Cluster& cluster);
 
 /// Connections that PostgreSQL must accept when every PgBouncer has filled the pools of the
 /// inventory's databases; 0 without PgBouncer.
@@ -40,6 +45,15 @@ inline constexpr std::int64_t kLookupSessions = 2;
 /// primary first, because a standby does not start with a lower value than its primary. PgBouncer
 /// gets the room of the absent nodes, and raises the value only if that is too small.
 [[nodiscard]] int derived_max_connections(const model::Cluster& cluster);
+
+struct WrittenSize {
+  std::string name;  ///< as the inventory spells it; empty: it does not set it
+  double megabytes = 0;
+};
+
+/// The size that pgmahout_postgresql_settings gives that parameter, which counts in MB or in pages.
+[[nodiscard]] WrittenSize given_size(const model::Cluster& cluster, const std::string& parameter,
+                                     double default_megabytes);
 
 /// The default password of the PCP user: 32 hexadecimal digits, derived one-way from
 /// pgmahout_password_key.

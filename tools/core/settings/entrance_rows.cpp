@@ -33,6 +33,16 @@ constexpr std::array kEntranceRows{
             .doc = "Transactions that one node's PgBouncer runs at once for one role in one "
                    "database. 0: as many as fit into max_connections with one role in each, and at "
                    "most 50, because more rarely run faster."},
+    Setting{
+        .key = "pgmahout_pgbouncer_shares_sessions",
+        .scope = Scope::cluster,
+        .type = BooleanType{[](Target& t, bool v) { t.cluster->pooler.shares_sessions = v; }},
+        .default_text = "false",
+        .doc = "Whether a role's pool serves all databases together. max_connections then does not "
+               "grow with the databases, and a busy one gets the whole pool. Leave it off before "
+               "PgBouncer 1.24, which counts each database apart and may use up max_connections. "
+               "Elsewhere pgmahout init writes "
+               "true; false is the default because a lower max_connections restarts the servers."},
     Setting{.key = "pgmahout_entry_address",
             .scope = Scope::cluster,
             .type = TextType{&form::kHostOrNone,

@@ -88,7 +88,9 @@ bool is_size(const std::string& text) {
   return unit.empty() || unit == "kB" || unit == "MB" || unit == "GB" || unit == "TB";
 }
 
-bool is_wal_size(const std::string& text) { return text == "-1" || is_size(text); }
+bool is_wal_size(const std::string& text) {
+  return text == "-1" || text == "auto" || is_size(text);
+}
 
 // The name becomes part of paths and of a systemd unit's name.
 bool is_instance(const std::string& text) {
@@ -141,7 +143,7 @@ const TextForm kInstance{"name", "letters, digits, \"_\", \"-\" or \".\", a lett
                          is_instance};
 const TextForm kPgpoolVersion{"version", "a Pgpool-II version from 4.1 to 4.7, like 4.3 or 4.3.5",
                               is_pgpool_version};
-const TextForm kWalSize{"size", "a size like 10GB, or -1 for no limit", is_wal_size};
+const TextForm kWalSize{"size", "a size like 10GB, auto, or -1 for no limit", is_wal_size};
 const TextForm kSize{"size", "a size like 10MB", is_size};
 const TextForm kBackupTarget{"path or address",
                              "an absolute path, or an address like "
@@ -158,6 +160,8 @@ const TextForm kNodeNetworks{"network",
                              "a network like 10.0.0.0/24 whose host bits are all 0, or several "
                              "with commas between them",
                              are_node_networks};
+const TextForm kPathOrNone{"path", "an absolute path without quotes, \\, %, $ and \"..\"",
+                           [](const std::string& text) { return text.empty() || is_path(text); }};
 const TextForm kAddressOrNone{"IP address", "an IPv4 or IPv6 address", [](const std::string& text) {
                                 return text.empty() || is_address(text);
                               }};

@@ -167,7 +167,8 @@ constexpr std::array kLimitRows{
             .doc = "Maximum size of each node's WAL archive; the oldest WAL is deleted first. The "
                    "archive serves rejoining nodes and is not a backup. Without a limit (-1) it "
                    "grows until its disk has less than 2 GB and less than 10% free. pgmahout init "
-                   "writes 10GB; -1 is the default so that existing clusters keep their WAL."},
+                   "writes `auto`, a twentieth of the smallest server's disk and at least 1GB; -1 "
+                   "is the default so that existing clusters keep their WAL."},
     Setting{
         .key = "pgmahout_max_slot_wal_keep_size",
         .scope = Scope::cluster,
@@ -178,7 +179,8 @@ constexpr std::array kLimitRows{
         .default_text = "10GB",
         .doc =
             "How much WAL the slot of a dead standby may retain. Without a limit (-1) it fills the "
-            "primary's disk. With a limit, a standby that stays away too long is cloned again."},
+            "primary's disk. With a limit, a standby that stays away too long is cloned again. "
+            "pgmahout init writes `auto`, a tenth of the smallest server's disk and at least 1GB."},
     Setting{.key = "pgmahout_logical_slots",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) { t.cluster->postgresql.logical_slots = v; }},

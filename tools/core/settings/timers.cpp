@@ -31,7 +31,7 @@ constexpr Timers kFast{.health_check_period = seconds{30},
                        .keepalives_count = 2,
                        .tcp_user_timeout = milliseconds{3000},
                        .tcp_retries = 4,
-                       .wal_sender_timeout = milliseconds{3000},
+                       .wal_sender_timeout = milliseconds{15000},
                        .wal_receiver_timeout = milliseconds{4000},
                        .fence_after = milliseconds{500},
                        .stop_bound = milliseconds{1000},
@@ -58,7 +58,7 @@ constexpr Timers kBalanced{.health_check_period = seconds{30},
                            .keepalives_count = 3,
                            .tcp_user_timeout = milliseconds{10000},
                            .tcp_retries = 5,
-                           .wal_sender_timeout = milliseconds{10000},
+                           .wal_sender_timeout = milliseconds{30000},
                            .wal_receiver_timeout = milliseconds{8000},
                            .fence_after = milliseconds{1000},
                            .stop_bound = milliseconds{2000},
@@ -85,7 +85,7 @@ constexpr Timers kSafe{.health_check_period = seconds{30},
                        .keepalives_count = 3,
                        .tcp_user_timeout = milliseconds{20000},
                        .tcp_retries = 6,
-                       .wal_sender_timeout = milliseconds{20000},
+                       .wal_sender_timeout = milliseconds{60000},
                        .wal_receiver_timeout = milliseconds{20000},
                        .fence_after = milliseconds{2000},
                        .stop_bound = milliseconds{3000},
@@ -150,6 +150,13 @@ seconds tolerated_pause(const Timers& timers) {
 
 seconds slowest_detection(const Timers& timers) {
   return timers.checked_after + tolerated_pause(timers);
+}
+
+milliseconds usual_takeover(const Timers& timers, const model::Replication& replication) {
+  constexpr seconds kPromotion{1};
+  const milliseconds noticed = tolerated_pause(timers);
+  return (replication.is_strict() ? noticed : std::max(noticed, timers.promotion_wait)) +
+         kPromotion;
 }
 
 seconds quorum_loss_noticed(const Timers& timers) {

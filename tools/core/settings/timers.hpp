@@ -54,6 +54,8 @@ struct Timers {
   /// TCP retransmissions on connections without their own timeout, such as Pgpool-II's. They last
   /// 6, 13 or 26 seconds in total, by profile.
   int tcp_retries;
+  /// A standby does not reply while it waits for its disk, so this is as long as disk_timeout. TCP
+  /// notices a dead host sooner.
   std::chrono::milliseconds wal_sender_timeout;
   std::chrono::milliseconds wal_receiver_timeout;
   /// How long the guard waits before it fences a primary that has neither the watchdog's quorum nor
@@ -94,9 +96,13 @@ constexpr std::chrono::milliseconds kFenceMargin{500};
 /// The shortest pause of a hung node that can cause a failover: (R + 1) * T + R * D.
 [[nodiscard]] std::chrono::seconds tolerated_pause(const Timers& timers);
 
+/// From a power loss of the primary to the first commit at a standby without a backlog, roughly.
+[[nodiscard]] std::chrono::milliseconds usual_takeover(const Timers& timers,
+                                                       const model::Replication& replication);
+
 /// The longest time from the other watchdogs' last heartbeat until this one knows that it has no
 /// quorum: wd_heartbeat_deadtime + wd_interval, because it checks only every wd_interval. Standbys
-/// that fell silent at the same time are noticed by then too: wal_sender_timeout is shorter.
+/// that fell silent at the same time are noticed by then too, by the age of their replies.
 [[nodiscard]] std::chrono::seconds quorum_loss_noticed(const Timers& timers);
 
 /// The longest time from a primary's isolation until it has stopped: quorum_loss_noticed +

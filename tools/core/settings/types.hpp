@@ -88,6 +88,7 @@ extern const TextForm kAddress;
 extern const TextForm kNetwork;
 extern const TextForm kHostOrAddress;
 extern const TextForm kPath;
+extern const TextForm kPathOrNone;
 extern const TextForm kHomePath;
 extern const TextForm kInterface;
 extern const TextForm kSlotName;

@@ -36,9 +36,26 @@ model::Result<model::ServerState> state_of_witness(const model::Result<nlohmann:
 }
 
 model::Result<nlohmann::json> ask_agent(const Context& context, const model::Node& node,
-                                        nlohmann::json request) {
+                                        nlohmann::json request,
+                                        const agent::OnProgress& on_progress) {
   agent::Client client(context.shell, {context.layout.libexec + "/node"});
-  return client.call(agent_of(context, node), std::move(request), context.deadline);
+  return client.call(agent_of(context, node), std::move(request), context.deadline, on_progress);
+}
+
+Context watching(const Context& context, const model::Node& node, observe::ServerWork work) {
+  if (node.id == context.self.id) return watching(context, work);
+  static constexpr ports::Duration kMarksInterval{4000};
+  static constexpr ports::Duration kMarksTimeout{2000};
+  auto& clock = context.deadline.clock();
+  const auto look = [&, asked = clock.now()]() mutable -> std::optional<ports::WorkMarks> {
+    if (clock.since(asked) < kMarksInterval) return std::nullopt;
+    const auto answer = ask_agent(within(context, kMarksTimeout), node, {{"operation", "work"}});
+    asked = clock.now();
+    return answer ? std::optional(observe::marks_from_json(*answer)) : std::nullopt;
+  };
+  Context watched = context;
+  watched.deadline = context.deadline.watching(observe::server_works(work, look));
+  return watched;
 }
 
 model::Result<model::ServerState> ask_server(const Context& context, const model::Node& node,

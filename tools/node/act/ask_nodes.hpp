@@ -6,13 +6,21 @@
 
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
+#include "node/act/long_work.hpp"
+#include "ports/agent/client.hpp"
 
 namespace pgmahout::act {
 
 /// Sends one request to the node's agent.
 [[nodiscard]] model::Result<nlohmann::json> ask_agent(const Context& context,
                                                       const model::Node& node,
-                                                      nlohmann::json request);
+                                                      nlohmann::json request,
+                                                      const agent::OnProgress& on_progress = {});
+
+/// A copy of the context whose limits begin anew while that work of the node's server moves.
+/// Another node's agent is asked every few seconds. The context must outlive the copy.
+[[nodiscard]] Context watching(const Context& context, const model::Node& node,
+                               observe::ServerWork work);
 
 /// The state in an answer of a witness's agent. Error refused: it vouches for nothing.
 [[nodiscard]] model::Result<model::ServerState> state_of_witness(

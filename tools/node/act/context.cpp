@@ -38,7 +38,7 @@ Context within(const Context& context, ports::Duration cap) {
 
 Context uninterrupted(const Context& context, ports::Duration time) {
   Context lasting = context;
-  lasting.deadline = ports::Deadline(context.deadline.clock(), time);
+  lasting.deadline = context.deadline.apart(time);
   return lasting;
 }
 

@@ -3,8 +3,10 @@
 #include "model/json.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/logical_senders.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/observe/server.hpp"
+#include "settings/timers.hpp"
 
 namespace pgmahout::act {
 
@@ -52,14 +54,28 @@ model::Result<std::optional<std::string>> fence_of(const Context& context,
   return record;
 }
 
+// Half of the time is for standing still. Until its last checkpoint is written the server may wait
+// for a slow disk, and a crash would cost a recovery and a rewind.
+Context while_shutting_down(const Context& context) {
+  const auto half = context.deadline.remaining() / 2;
+  const auto for_disk = settings::timers_of(context.cluster.failover_profile).disk_timeout;
+  Context bounded = within(context, half);
+  bounded.deadline = bounded.deadline.watching([&context, until = context.deadline.clock().now() +
+                                                                  for_disk - half] {
+    if (context.deadline.clock().now() >= until) return false;
+    const auto control = context.server.control_data(context.deadline.within(kWriterQueryTimeout));
+    return control && !control->shut_down && !control->was_standby;
+  });
+  return bounded;
+}
+
 // Begins the shutdown directly: sudo, systemctl and the unit's commands take as long as the
 // shutdown itself.
 model::Result<void> stop(const Context& context, ports::StopMode mode) {
   if (mode == ports::StopMode::orderly) {
     end_logical_senders(context);
     context.server.ask_to_stop();
-    const auto done =
-        context.server.stop(mode, context.deadline.within(context.deadline.remaining() / 2));
+    const auto done = stop_server(while_shutting_down(context));
     if (done && !context.server.postmaster()) return {};
     context.log.warn("the clean shutdown failed: {}",
                      done ? "the server is still running" : done.error().what);

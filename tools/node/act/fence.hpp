@@ -22,8 +22,9 @@ struct FenceOutcome {
 [[nodiscard]] FenceOutcome outcome_from_json(const nlohmann::json& answer);
 
 /// Fences this node. Writes the fence record and standby.signal first, so that a start in the
-/// meantime cannot bring up a primary, then stops the server. An orderly stop gets half of the time
-/// and is followed by an immediate stop. Error no_answer: the server may still be running.
+/// meantime cannot bring up a primary, then stops the server. An orderly stop that stands still
+/// for half of the time is followed by an immediate stop. Error no_answer: the server may still be
+/// running.
 ///
 /// If the record cannot be written, an orderly stop is not attempted. An immediate stop is carried
 /// out, and the error is still returned.

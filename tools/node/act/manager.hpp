@@ -6,6 +6,7 @@
 #include "model/pgpool_view.hpp"
 #include "model/stack.hpp"
 #include "node/act/context.hpp"
+#include "node/act/long_work.hpp"
 #include "node/ports/echo.hpp"
 
 namespace pgmahout::act {
@@ -52,7 +53,7 @@ struct Manager {
 
 /// Starts the local server in the role of its data. A paused Patroni starts standbys only.
 [[nodiscard]] inline Manager::Done start_while_paused(const Context& context) {
-  auto done = context.server.start(context.deadline);
+  auto done = start_server(context);
   if (done && !context.server.postmaster()) done = context.manager.restart(context);
   return done;
 }

@@ -8,7 +8,9 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
+#include "node/act/replication/checkpoint.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act::move {
@@ -91,10 +93,7 @@ model::Result<std::string> await_replica(const Context& context) {
 
 // An interrupted run may have left the server running.
 model::Result<std::string> last_word(const Context& context, bool asks_replica) {
-  const auto stop = [&] {
-    return context.server.stop(ports::StopMode::orderly,
-                               uninterrupted(context, kMoveStopTimeout).deadline);
-  };
+  const auto stop = [&] { return stop_server(uninterrupted(context, kMoveStopTimeout)); };
   if (auto done = stop(); !done) return std::unexpected(done.error());
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
@@ -126,7 +125,7 @@ Done return_other_node(const Context& context) {
   if (*standing && (*standing)->reason != model::kMoving) return {};
   if (auto done = unfence(context); !done || context.self.witness) return done;
   if (!*standing && !context.server.has_standby_signal()) return lead_again(context);
-  return context.server.start(context.deadline);
+  return start_server(context);
 }
 
 }  // namespace
@@ -134,7 +133,7 @@ Done return_other_node(const Context& context) {
 Done stop_primary(const Context& context) {
   if (is_stopped_primary(context)) return hold_primary(context);
   // Otherwise the shutdown does this work while clients cannot write.
-  auto may = model::without_value(ask_own_server(context, {.text = "CHECKPOINT"}));
+  auto may = checkpoint(context, context.self);
   if (may)
     may = decide::may_step_down(context.self.name, poll_servers(context),
                                 context.cluster.replication);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "model/logical_slots.hpp"
+#include "node/act/clone/clone.hpp"
 #include "node/act/failover/brake.hpp"
 #include "node/act/logical/slot_keeper.hpp"
 #include "node/act/login_keeper.hpp"
@@ -24,6 +25,15 @@ constexpr ports::Duration kLoginsInterval{2000};
 constexpr ports::Duration kStrayFilesInterval{15000};
 constexpr ports::Duration kSocketInterval{3000};
 constexpr ports::Duration kSlotsInterval{1000};
+constexpr ports::Duration kRoomInterval{600000};
+constexpr ports::Duration kRoomRetryDelay{60000};
+
+// Below this size the page tables of all sessions together are small.
+constexpr const char* kAskSmallPages =
+    "SELECT size FROM current_setting('shared_buffers') AS size"
+    " WHERE pg_size_bytes(size) >= pg_size_bytes('3500MB') AND current_setting('huge_pages') <> "
+    "'off'"
+    "   AND pg_read_file('/proc/self/status', 0, 4096) ~ 'HugetlbPages:[[:space:]]+0 '";
 
 struct StrayFileWatch {
   const Context& context;
@@ -33,6 +43,43 @@ struct StrayFileWatch {
     if (files.empty()) return end_trouble(context, model::kFilesTrouble);
     note_trouble(context, model::kFilesTrouble,
                  {.what = fmt::format("{}", fmt::join(files, ", "))});
+  }
+};
+
+// Asking for the size looks at every file of the server.
+struct RoomWatch {
+  const Context& context;
+  ports::TimePoint next_look;
+
+  void poll() {
+    if (context.deadline.clock().now() < next_look) return;
+    auto tablespaces =
+        clone::ask_tablespaces(within(context, kRoomRetryDelay), local_superuser(context));
+    if (!tablespaces) return;
+    next_look = context.deadline.clock().now() + kRoomInterval;
+    // A guess at the WAL that arrives during a copy.
+    tablespaces->push_back({.bytes = clone::total_bytes(*tablespaces) / 8});
+    const auto room = clone::find_room(*tablespaces, clone::workplace_of(context).data());
+    if (room) return end_trouble(context, model::kRoomTrouble);
+    note_trouble(context, model::kRoomTrouble, room.error());
+  }
+};
+
+// A server gets its huge pages when it starts, or never.
+struct HugePagesWatch {
+  const Context& context;
+  std::optional<int> asked = std::nullopt;  ///< the postmaster
+
+  void poll() {
+    const auto postmaster = context.server.postmaster();
+    if (postmaster == asked) return;
+    end_trouble(context, model::kSmallPagesTrouble);
+    const auto rows = ask_own_server(within(context, kSocketInterval), {.text = kAskSmallPages});
+    if (!rows) return;
+    asked = postmaster;
+    if (!rows->rows.empty())
+      note_trouble(context, model::kSmallPagesTrouble,
+                   {.what = rows->rows.front().at(0).value_or("")});
   }
 };
 
@@ -60,12 +107,16 @@ void keep_prerequisites(const Context& context) {
   LoginKeeper logins(context);
   StrayFileWatch files{context};
   SocketWatch socket{context};
+  RoomWatch room{context};
+  HugePagesWatch pages{context};
   LookupKeeper lookup(context);
   ChangeCounter changes{context};
   SlotKeeper slots(context);
   std::vector<std::function<void()>> tasks{
       [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
       [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); },
+      [&] { poll_until_stopped(room, context.deadline, kRoomRetryDelay); },
+      [&] { poll_until_stopped(pages, context.deadline, kStrayFilesInterval); },
       [&] { poll_until_stopped(socket, context.deadline, kSocketInterval); }};
   if (context.cluster.pooler.wanted)
     tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });

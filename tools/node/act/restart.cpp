@@ -11,6 +11,7 @@
 #include "node/act/logical_senders.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/streaming.hpp"
 #include "node/observe/lowered_limits.hpp"
 #include "node/observe/server.hpp"
@@ -118,8 +119,19 @@ model::Result<void> pause_all(const Context& context, std::vector<const model::N
   return {};
 }
 
+// A shutdown cannot be taken back, so one that stands still is cut short. A standby loses nothing
+// by that. The last stop waits until the unit has noticed.
+model::Result<void> stop_standby(const Context& context) {
+  auto done = stop_server(within(context, kRestartStopTimeout));
+  if (done || !context.server.postmaster()) return done;
+  context.log.warn("its shutdown stands still, and is cut short");
+  done =
+      context.server.stop(ports::StopMode::immediate, context.deadline.within(kRestartStopTimeout));
+  return done ? stop_server(within(context, kRestartStopTimeout)) : done;
+}
+
 model::Result<void> start_and_follow(const Context& context, const model::Node& primary) {
-  if (auto done = context.server.start(context.deadline); !done) return done;
+  if (auto done = start_server(context); !done) return done;
   return wait_until_streaming(context, context.self, primary);
 }
 
@@ -131,13 +143,17 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
   if (auto may = check_configuration_starts(context, primary); !may) return may;
   const auto lock = take_lock(context, primary);
   if (!lock) return std::unexpected(lock.error());
+  // Otherwise the shutdown does this work while the standby confirms no commits.
+  if (context.server.postmaster())
+    if (const auto made = checkpoint(within(context, kRestartStopTimeout), context.self); !made)
+      context.log.warn("no restartpoint: {}", to_string(made.error()));
+  if (context.deadline.stopped())
+    return std::unexpected(model::Error{.kind = model::ErrorKind::interrupted,
+                                        .what = "interrupted before the restart"});
   if (auto may = check_others_stream(context, **lock); !may) return may;
   Journal(context, "restart").note({{"primary", primary.name}});
   const Context steady = uninterrupted(context, kRestartStopTimeout + kRestartStartTimeout);
-  if (auto done = context.server.stop(ports::StopMode::orderly,
-                                      steady.deadline.within(kRestartStopTimeout));
-      !done)
-    return done;
+  if (auto done = stop_standby(steady); !done) return done;
   auto done = start_and_follow(steady, primary);
   if (!done && done.error().kind == model::ErrorKind::failed)
     done.error().kind = model::ErrorKind::incomplete;
@@ -146,9 +162,8 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
 
 model::Result<void> stop_and_start(const Context& context) {
   end_logical_senders(context);
-  auto done =
-      context.server.stop(ports::StopMode::orderly, context.deadline.within(kRestartStopTimeout));
-  if (done) done = context.server.start(context.deadline);
+  auto done = stop_server(within(context, kRestartStopTimeout));
+  if (done) done = start_server(context);
   const auto writes = [&] {
     return poll_server(context, context.self, kRestartQueryTimeout).accepts_writes();
   };
@@ -168,8 +183,9 @@ model::Result<void> restart_unasked(const Context& asked) {
   const Context context = uninterrupted(asked, kRestartStopTimeout);
   const auto postmaster = context.server.postmaster();
   context.server.ask_to_stop();
-  if (!context.server.ends_within(context.deadline.within(kShutdownTimeout)) &&
-      context.server.postmaster() == postmaster)
+  const Context stopping =
+      watching(within(context, kShutdownTimeout), observe::ServerWork::shutdown);
+  if (!context.server.ends_within(stopping.deadline) && context.server.postmaster() == postmaster)
     if (auto done = context.server.stop(ports::StopMode::immediate,
                                         context.deadline.within(kShutdownTimeout));
         !done)
@@ -201,9 +217,9 @@ model::Result<void> revive(const Context& context) {
   const auto is_done = [&] {
     return answers() || read_fence(context).value_or(std::nullopt).has_value();
   };
-  if (ports::wait_until(is_done, context.deadline.within(kRestartStopTimeout),
-                        ports::Duration{250}))
-    return {};
+  const Context recovering =
+      watching(within(context, kRestartStopTimeout), observe::ServerWork::recovery);
+  if (ports::wait_until(is_done, recovering.deadline, ports::Duration{250})) return {};
   if (!restarted) return restarted;
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::incomplete,
@@ -218,8 +234,7 @@ model::Result<void> restart_in_place(const Context& asked, bool end_transactions
       !may)
     return may;
   // Otherwise the shutdown does this work while clients cannot write.
-  if (const auto done = ask_own_server(asked, {.text = "CHECKPOINT"}); !done)
-    return std::unexpected(done.error());
+  if (auto done = checkpoint(asked, asked.self); !done) return done;
   const Context context = uninterrupted(asked, std::chrono::minutes{10});
   Journal(context, "restart").note({{"primary", context.self.name}});
   std::vector<const model::Node*> paused;

@@ -1,5 +1,7 @@
 #include "node/act/switchover.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -11,6 +13,7 @@
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/replication/checkpoint.hpp"
 #include "ports/process.hpp"
 
 namespace pgmahout::act {
@@ -20,9 +23,8 @@ namespace {
 constexpr ports::Duration kSwitchoverQueryTimeout{1000};
 // Each poll costs every server a session, just when clients are reconnecting.
 constexpr ports::Duration kSwitchoverPoll{500};
-constexpr ports::Duration kCheckpointsTimeout{600000};
 constexpr ports::Duration kQuickCheckpoint{1000};
-constexpr int kMostCheckpoints = 3;
+constexpr int kMostCheckpoints = 6;
 constexpr ports::Duration kHandOverTimeout{60000};
 // For the old primary to start as a standby and be attached.
 constexpr ports::Duration kOldPrimaryRejoinTimeout{90000};
@@ -55,13 +57,13 @@ class Switchover {
 };
 
 // Clients cannot write during the shutdown checkpoint, so checkpoint beforehand while they still
-// can. A long checkpoint leaves enough dirty pages to be worth another.
+// can. A long checkpoint leaves enough dirty pages to be worth another, while they shrink.
 model::Result<void> Switchover::shorten_stop() const {
-  const auto deadline = context_.deadline.within(kCheckpointsTimeout);
+  const auto& clock = context_.deadline.clock();
+  auto last = ports::Duration::max();
   for (int round = 0; round < kMostCheckpoints; ++round) {
-    const auto begun = deadline.clock().now();
-    const auto done =
-        ports::query(context_.sql, superuser_at(context_, from_), {"CHECKPOINT", {}}, deadline);
+    const auto begun = clock.now();
+    const auto done = checkpoint(context_, from_);
     if (!done)
       return std::unexpected(model::Error{
           .kind = model::ErrorKind::refused,
@@ -69,9 +71,14 @@ model::Result<void> Switchover::shorten_stop() const {
           .node = from_.name,
           .hint = "nothing was changed; its shutdown would block writes for just as long: try "
                   "again under a lighter write load, and check its disk"});
-    if (deadline.clock().now() - begun < kQuickCheckpoint) break;
+    const auto before = std::exchange(last, clock.since(begun));
+    if (last < kQuickCheckpoint || last + last / 4 > before) break;
   }
-  report_step(from_.name + " has completed a checkpoint");
+  report_step(from_.name + " has completed a checkpoint" +
+              (last < kQuickCheckpoint
+                   ? ""
+                   : fmt::format(" in {} s: clients may wait as long for its last one",
+                                 last.count() / 1000)));
   return {};
 }
 
@@ -120,7 +127,9 @@ std::string Switchover::missing_standbys(const model::Node& primary) const {
 model::Result<void> Switchover::wait_until_all_stream(const model::Node& primary) const {
   std::string missing;
   const auto all_stream = [&] { return (missing = missing_standbys(primary)).empty(); };
-  if (ports::wait_until(all_stream, context_.deadline.within(kOldPrimaryRejoinTimeout),
+  const Context bounded = within(context_, kOldPrimaryRejoinTimeout);
+  if (ports::wait_until(all_stream,
+                        watching(bounded, from_, observe::ServerWork::recovery).deadline,
                         kSwitchoverPoll)) {
     report_step("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
     return {};

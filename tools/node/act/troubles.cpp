@@ -34,6 +34,8 @@ std::vector<const char*> watched_topics(const Context& context) {
       std::pair{model::kClientsLockedTrouble, has_server},
       std::pair{model::kPagesTrouble, has_server},
       std::pair{model::kStuckTrouble, has_server},
+      std::pair{model::kRoomTrouble, has_server},
+      std::pair{model::kSmallPagesTrouble, has_server},
       std::pair{model::kEntranceTrouble, model::guards_move_entrance(cluster)},
       std::pair{model::kLookupTrouble, has_server && cluster.pooler.wanted},
       std::pair{model::kSlotsTrouble, context.self.is_backend() && model::decodes_wal(cluster)},

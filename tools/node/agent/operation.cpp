@@ -21,8 +21,8 @@ constexpr std::array<std::string_view, 1> kMarkFields{"name"};
 constexpr std::array<std::string_view, 3> kNoteMarkFields{"name", "lsn", "at"};
 constexpr std::array<std::string_view, 3> kGivenUpFields{"cluster", "source", "source_ca"};
 constexpr std::array<std::string_view, 2> kLastWalFields{"unclean", "may_lose"};
-constexpr std::array<std::string_view, 6> kCloneFields{"primary",  "replace", "start",
-                                                       "max_rate", "dry_run", "from_backups"};
+constexpr std::array<std::string_view, 7> kCloneFields{
+    "primary", "replace", "start", "max_rate", "dry_run", "from_backups", "discard_first"};
 constexpr std::array<std::string_view, 1> kEvidenceFields{"files"};
 constexpr std::array<std::string_view, 1> kFactsFields{"address"};
 constexpr std::array<std::string_view, 3> kFailoverFields{"lost", "to", "allow_data_loss"};
@@ -66,11 +66,12 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 63> kOperations{{
+constexpr std::array<Operation, 65> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
     {"beliefs", Caller::node, {}, kProbeTime, beliefs},
+    {"cancel", Caller::node, {}, kProbeTime, cancel},
     {"catch-up", Caller::node, kFieldNames<act::witness::WalWish>, kAttachTime, catch_up},
     {"clone", Caller::node, kCloneFields, kCloneTime, clone},
     {"clusters", Caller::controller, kFieldNames<SourceOptions>, kLeadTime, clusters},
@@ -138,6 +139,7 @@ constexpr std::array<Operation, 63> kOperations{{
     {act::witness::FreezeOrder::kOperation, Caller::node, kFieldNames<act::witness::FreezeOrder>,
      kObserveTime, witness_freeze},
     {"witness-wal", Caller::node, kFieldNames<act::witness::WalWish>, kFenceTime, witness_wal},
+    {"work", Caller::node, {}, kProbeTime, work},
 }};
 
 }  // namespace

@@ -4,12 +4,14 @@
 #include <unistd.h>
 
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <condition_variable>
 #include <mutex>
 #include <thread>
 
 #include "model/exit_code.hpp"
+#include "node/agent/job.hpp"
 #include "ports/agent/wire.hpp"
 #include "ports/process.hpp"
 #include "ports/signal_stop.hpp"
@@ -51,8 +53,9 @@ model::Result<std::string> read_request(const ports::Deadline& deadline) {
 // stalled reader cannot block us past the deadline.
 bool write_line(const nlohmann::json& json, const ports::Deadline& deadline) {
   constexpr std::size_t kChunk = 4096;
-  const std::string line =
-      json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+  static std::mutex mutex;
+  const std::string line = to_protocol_line(json) + "\n";
+  const std::lock_guard lock(mutex);
   std::string_view rest = line;
   while (!rest.empty() && wait_for(STDOUT_FILENO, POLLOUT, deadline)) {
     const ssize_t written = write(STDOUT_FILENO, rest.data(), std::min(rest.size(), kChunk));
@@ -62,13 +65,13 @@ bool write_line(const nlohmann::json& json, const ports::Deadline& deadline) {
   return rest.empty();
 }
 
-std::jthread watch_reader(ports::SignalStop& stop) {
-  return std::jthread([&stop](const std::stop_token& end) {
+std::jthread stop_when(std::function<bool()> is_unwanted, ports::SignalStop& stop) {
+  return std::jthread([&stop, is_unwanted = std::move(is_unwanted)](const std::stop_token& end) {
     constexpr ports::Duration kPause{200};
     std::mutex mutex;
     std::condition_variable_any ending;
     std::unique_lock lock(mutex);
-    while (!end.stop_requested() && !ports::reader_is_gone(STDOUT_FILENO))
+    while (!end.stop_requested() && !is_unwanted())
       ending.wait_for(lock, end, kPause, [] { return false; });
     if (!end.stop_requested()) stop.request();
   });
@@ -92,6 +95,53 @@ model::Result<ports::FileDescriptor> take_place(const act::Context& context) {
                    .hint = "its disk may hang: see ps -eo stat,cmd there"});
 }
 
+// The caller's limits begin anew with each line "moving". One a second is enough.
+ports::Deadline telling_caller(const ports::Deadline& deadline, const SendLine& send) {
+  static constexpr ports::Duration kMovingInterval{1000};
+  const auto next = std::make_shared<std::atomic<ports::TimePoint>>();
+  return deadline.telling([&clock = deadline.clock(), &send, next](const std::string& words) {
+    if (words.empty() && clock.now() < next->load()) return;
+    *next = clock.now() + kMovingInterval;
+    send({{"moving", words}});
+  });
+}
+
+model::Result<nlohmann::json> run_for_caller(const Operation& operation, const Request& request,
+                                             act::Context context, const SendLine& send) {
+  context.deadline = telling_caller(context.deadline, send);
+  return operation.run(request,
+                       {.context = context, .progress = [&](const nlohmann::json& progress) {
+                          send({{"progress", progress}});
+                        }});
+}
+
+model::Result<nlohmann::json> run_while_connected(const Operation& operation,
+                                                  const Request& request,
+                                                  const act::Context& context,
+                                                  ports::SignalStop& stop) {
+  const auto watcher = stop_when([] { return ports::reader_is_gone(STDOUT_FILENO); }, stop);
+  return run_for_caller(operation, request, context, [&](const nlohmann::json& line) {
+    if (!write_line(line, context.deadline)) stop.request();
+  });
+}
+
+// A caller that does not read misses lines. They are short, so each is written whole or not at all.
+model::Result<nlohmann::json> run_as_job(const Operation& operation, const Request& request,
+                                         const act::Context& context, ports::SignalStop& stop) {
+  constexpr ports::Duration kLineTimeout{20};
+  const Job job{request.operation(), request.text("job").value_or("")};
+  const auto watcher = stop_when([&] { return is_cancelled(context, job); }, stop);
+  const SendLine send = [&](const nlohmann::json& line) {
+    std::ignore = write_line(line, ports::Deadline(context.deadline.clock(), kLineTimeout));
+  };
+  send({{"moving", ""}});
+  act::Context waiting = context;
+  waiting.deadline = telling_caller(context.deadline, send);
+  return run_job(waiting, job, send, [&](const SendLine& keep_and_send) {
+    return run_for_caller(operation, request, context, keep_and_send);
+  });
+}
+
 model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Caller caller,
                                      spdlog::logger& log, ports::SignalStop& stop) {
   ports::SystemClock clock;
@@ -107,11 +157,9 @@ model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Calle
   if (!place) return std::unexpected(place.error());
   const ports::Deadline deadline(clock, request->deadline((*operation)->deadline), stop.token());
   const auto context = (*here)->context(deadline);
-  const auto watcher = watch_reader(stop);
-  const Session session{.context = context, .progress = [&](const nlohmann::json& progress) {
-                          if (!write_line({{"progress", progress}}, deadline)) stop.request();
-                        }};
-  auto result = (*operation)->run(*request, session);
+  const bool is_job =
+      !request->text("job").value_or("").empty() && request->operation() != "cancel";
+  auto result = (is_job ? run_as_job : run_while_connected)(**operation, *request, context, stop);
   if (!result && result.error().node.empty()) result.error().node = context.self.name;
   return result;
 }

@@ -81,13 +81,16 @@ Standbys take_out_fed(Standbys standbys, std::vector<Excluded>& excluded) {
   return standbys;
 }
 
-std::vector<int> best_first(Standbys standbys, int proposed_id) {
+std::vector<int> best_first(Standbys standbys, const ElectionQuestion& question) {
   std::ranges::sort(standbys, std::greater{}, [&](const NodeState* node) {
     const auto position = node->server->position();
+    const bool is_proposed = node->id == question.proposed_id;
+    const auto backlog =
+        static_cast<std::int64_t>(node->server->backlog() / model::kNotableBacklog);
     // All share one history, so the LSN comes first: a standby may know a timeline without having
-    // its WAL. Ties go to the newer timeline, a sound node, the proposed one, then the lowest id.
+    // its WAL. The rest breaks ties.
     return std::tuple(position.lsn, position.timeline, node->server->is_sound(),
-                      node->id == proposed_id, -node->id);
+                      is_proposed && question.is_wish, -backlog, is_proposed, -node->id);
   });
   std::vector<int> ids;
   for (const auto* node : standbys) ids.push_back(node->id);
@@ -123,11 +126,11 @@ model::LossVerdict judge_by_confirmations(const ElectionQuestion& question, int 
 
 Election choose_among(Standbys standbys, int answered, const ElectionQuestion& question,
                       Election election) {
-  auto best = position_of(question, best_first(standbys, question.proposed_id).front());
+  auto best = position_of(question, best_first(standbys, question).front());
   std::erase_if(standbys, [](const NodeState* node) { return !node->may_lead; });
   if (standbys.empty())
     return without_promotion(election, "only the witness is left, and it cannot be promoted");
-  election.candidates = best_first(standbys, question.proposed_id);
+  election.candidates = best_first(standbys, question);
   const auto winner = position_of(question, election.candidates.front());
   election.lacks_wal = winner.lsn < best.lsn;
   if (!election.lacks_wal) best = winner;

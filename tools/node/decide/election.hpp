@@ -20,6 +20,7 @@ struct ElectionQuestion {
   model::Replication replication;
   /// The end of the old primary's WAL, if it reported a clean shutdown.
   std::optional<model::WalPosition> old_primary_end;
+  bool is_wish = false;  ///< the proposed standby wins even if it has more to replay
 };
 
 /// A standby that cannot be promoted, and why.
@@ -45,6 +46,7 @@ struct Election {
 
 /// Elects by lineage first and by WAL second.
 /// - A standby whose WAL went past the fork of the newest timeline is out, however much it has.
+/// - Among standbys with the same WAL, one with far more of it to replay comes last.
 /// - A standby that still receives WAL counts as silent.
 /// - The witness counts as a standby, and is no candidate. A node that never leads does not count.
 /// - Two newest timelines without a common history end the election.

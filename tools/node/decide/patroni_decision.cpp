@@ -50,7 +50,8 @@ const model::ServerState* earlier_state(const PromotionQuestion& question, int i
 bool knows_its_end(const PromotionQuestion& question, const model::NodeState& node) {
   const auto* earlier = earlier_state(question, node.id);
   return node.server->receive >= node.server->replay ||
-         (earlier != nullptr && earlier->position() == node.server->position());
+         (earlier != nullptr && earlier->position() == node.server->position() &&
+          !node.server->hides_its_end);
 }
 
 bool vouches(const PromotionQuestion& question, const model::NodeState& node,
@@ -93,9 +94,13 @@ bool has_left_for(const model::ServerState& standby, const std::string& successo
 
 std::string sounder_candidate(const model::Observation& seen, int self) {
   const auto& own = seen.at(self).server;
-  if (!own || own->is_sound()) return "";
+  if (!own) return "";
+  const auto is_better = [&](const model::ServerState& other) {
+    return other.is_sound() &&
+           (!own->is_sound() || other.backlog() + model::kNotableBacklog <= own->backlog());
+  };
   for (const auto& node : seen.nodes)
-    if (node.is_candidate() && node.server->is_sound() && node.server->history == own->history &&
+    if (node.is_candidate() && is_better(*node.server) && node.server->history == own->history &&
         node.server->position().lsn >= own->position().lsn)
       return node.name;
   return "";

@@ -66,7 +66,8 @@ struct PromotionDecision {
 /// Whether this standby receives from that node or from nobody, and is told to stay so.
 [[nodiscard]] bool has_left_for(const model::ServerState& standby, const std::string& successor);
 
-/// If that standby is not sound: a sound one with the same WAL, or more. Otherwise empty.
+/// If that standby is not sound, or has far more to replay: a sound one with the same WAL, or more.
+/// Otherwise empty.
 [[nodiscard]] std::string sounder_candidate(const model::Observation& seen, int self);
 
 }  // namespace pgmahout::decide

@@ -78,7 +78,12 @@ SELECT in_recovery,
        CASE WHEN is_delayed THEN pg_is_wal_replay_paused() END AS is_held_back,
        (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-handover', true)).size > 0 OR
          (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-full', true)).size > 0 AS is_shut_in,
-       (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-pages', true)).size > 0 AS is_damaged
+       (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-pages', true)).size > 0 AS is_damaged,
+       CASE WHEN in_recovery AND coalesce(pg_last_wal_receive_lsn() < pg_last_wal_replay_lsn(), true)
+            THEN NOT EXISTS (
+              SELECT FROM pg_stat_activity WHERE backend_type = 'startup' AND wait_event
+                     IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream', 'RecoveryWalAll'))
+       END AS hides_its_end
   FROM state)";
 
 // Also parses LSNs and similar values, and remembers the first malformed cell.
@@ -162,6 +167,7 @@ model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   state.is_held_back = row.flag();
   state.is_shut_in = row.flag();
   state.is_damaged = row.flag();
+  state.hides_its_end = row.flag();
   if (row.failure()) return std::unexpected(*row.failure());
   return state;
 }

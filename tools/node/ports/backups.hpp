@@ -3,6 +3,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,11 +16,22 @@
 
 namespace pgmahout::ports {
 
+/// How far a backup or a restore has come with its files.
+struct BackupProgress {
+  int percent = 0;
+  std::uint64_t bytes = 0;
+  std::uint64_t total = 0;  ///< a guess; 0: none yet
+};
+
+using OnBackupProgress = std::function<void(const BackupProgress&)>;
+
+using OnPushed = std::function<void(const std::string& name)>;
+
 /// A request for a backup on this host.
 struct BackupOrder {
   model::BackupKind kind = model::BackupKind::full;
   const model::Node* primary = nullptr;  ///< null: this machine's own server
-  std::function<void(int percent)> on_progress = [](int) {};
+  OnBackupProgress on_progress = [](const BackupProgress&) {};
 };
 
 /// A request for a restore on this host.
@@ -36,7 +48,13 @@ struct RestoreOrder {
   std::string backup;        ///< label of the backup to restore
   model::Timeline timeline;  ///< that is followed up to the target
   model::RestoreTarget target;
-  std::function<void(int percent)> on_progress = [](int) {};
+  OnBackupProgress on_progress = [](const BackupProgress&) {};
+};
+
+/// Archived WAL files and saved beginnings, unsorted.
+struct WalListing {
+  std::vector<model::ArchivedWal> files;
+  bool is_whole = true;
 };
 
 /// When a cluster's files last arrived in the repository, in seconds since 1970.
@@ -60,6 +78,14 @@ class Backups {
   [[nodiscard]] virtual model::Result<void> push(const model::SystemIdentifier& cluster,
                                                  const std::string& file,
                                                  const Deadline& deadline) = 0;
+  /// Archives WAL segments of one directory, several at a time. Tells each of the first that is
+  /// archived, and returns how many they are; push() tells what is wrong with the next. Later ones
+  /// may be archived too.
+  [[nodiscard]] virtual std::size_t push_together(const model::SystemIdentifier& cluster,
+                                                  const std::string& directory,
+                                                  std::span<const std::string> names,
+                                                  const OnPushed& on_pushed,
+                                                  const Deadline& deadline) = 0;
   /// Restores one WAL file to `path`, for the data directory `data`. False: it is not archived.
   [[nodiscard]] virtual model::Result<bool> fetch(const model::SystemIdentifier& cluster,
                                                   const std::string& data, const std::string& name,
@@ -74,9 +100,11 @@ class Backups {
   /// Makes the local primary switch its WAL file, and returns when that file is archived.
   [[nodiscard]] virtual model::Result<void> catch_up(const model::SystemIdentifier& cluster,
                                                      const Deadline& deadline) = 0;
-  /// All archived WAL files and saved beginnings, unsorted.
-  [[nodiscard]] virtual model::Result<std::vector<model::ArchivedWal>> wal(
-      const model::SystemIdentifier& cluster, const Deadline& deadline) = 0;
+  /// A small archive is listed whole. Of a large one: the WAL of all timelines from `since` on, and
+  /// the last of the newest timeline.
+  [[nodiscard]] virtual model::Result<WalListing> wal(const model::SystemIdentifier& cluster,
+                                                      model::Lsn since,
+                                                      const Deadline& deadline) = 0;
   /// Every cluster that has a backup in the repository, with what its backups tell.
   [[nodiscard]] virtual model::Result<std::vector<model::StoredCluster>> clusters(
       const Deadline& deadline) = 0;

@@ -28,6 +28,18 @@ struct ServerProcess {
   std::uint64_t disk_bytes = 0;  ///< read and written so far
 };
 
+/// How far the server's own processes have come, as the kernel shows it. Only changes matter.
+struct WorkMarks {
+  std::uint64_t processes = 0;
+  std::uint64_t checkpoint_bytes = 0;
+  std::uint64_t checkpoint_waits = 0;  ///< so far; 0 unless it waits for a disk now
+  std::uint64_t replay_waits = 0;      ///< likewise
+  bool prepares_replay = false;        ///< it walks through the data directory before it replays
+  std::string replayed_file;
+  std::string archived_file;
+  std::uint64_t sent_bytes = 0;
+};
+
 /// The processes and files of the local PostgreSQL server, whether it answers or not. Queries go
 /// through Sql.
 class LocalServer {
@@ -43,6 +55,8 @@ class LocalServer {
   [[nodiscard]] virtual bool is_held() = 0;
   /// The process that replays WAL, also one that does so in single-user mode. It needs no login.
   [[nodiscard]] virtual std::optional<ServerProcess> replayer() { return std::nullopt; }
+  /// All zero while no server runs. It needs no login.
+  [[nodiscard]] virtual WorkMarks work_marks() { return {}; }
   /// The newest backends whose login waits for a lock.
   [[nodiscard]] virtual std::vector<ServerProcess> waiting_logins() { return {}; }
   /// Ends that backend, as pg_terminate_backend() does.

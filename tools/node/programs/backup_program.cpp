@@ -59,14 +59,24 @@ model::Result<void> prepare(const act::Context& context) {
   return done ? model::without_value(backups.list(cluster, in_time())) : done;
 }
 
-model::Result<void> scheduled(const act::Context& context) {
+model::Result<void> back_up_if_due(const act::Context& context) {
   // A killed test restore leaves a full copy of the data behind.
   if (const auto cleared = act::take_scratch(context); !cleared)
     context.log.info("{}", cleared.error().what);
   auto backups = act::backups_of(context);
-  auto made = act::make_due_backup(context, backups);
-  if (made) act::make_due_test_restore(context, backups);
-  return made;
+  return act::make_due_backup(context, backups);
+}
+
+model::Result<void> test_if_due(const act::Context& context) {
+  auto backups = act::backups_of(context);
+  act::make_due_test_restore(context, backups);
+  return {};
+}
+
+// For the one unit that an older site.yml has rendered.
+model::Result<void> scheduled(const act::Context& context) {
+  const auto made = back_up_if_due(context);
+  return made ? test_if_due(context) : made;
 }
 
 struct BackupVerb {
@@ -74,16 +84,20 @@ struct BackupVerb {
   model::Result<void> (*body)(const act::Context& context);
 };
 
-constexpr std::array<BackupVerb, 3> kBackupVerbs{
-    {{"archive", archive}, {"prepare", prepare}, {"scheduled", scheduled}}};
+constexpr std::array<BackupVerb, 5> kBackupVerbs{{{"archive", archive},
+                                                  {"prepare", prepare},
+                                                  {"due", back_up_if_due},
+                                                  {"test", test_if_due},
+                                                  {"scheduled", scheduled}}};
 
 model::Result<void> run_backup_verb(const act::Context& context,
                                     const std::vector<std::string>& arguments) {
   for (const auto& verb : kBackupVerbs)
     if (verb.name == arguments.front()) return verb.body(context);
-  return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
-                                      .what = "unknown command: " + arguments.front(),
-                                      .hint = "the commands are archive, prepare and scheduled"});
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::usage,
+                   .what = "unknown command: " + arguments.front(),
+                   .hint = "the commands are archive, prepare, due, test and scheduled"});
 }
 
 }  // namespace

@@ -16,6 +16,7 @@
 #include "node/act/prerequisites.hpp"
 #include "node/act/process/tool.hpp"
 #include "node/act/records/last_observation.hpp"
+#include "node/act/replication/streaming.hpp"
 #include "node/ports/local/icmp_echo.hpp"
 #include "node/ports/local/sign_of_life.hpp"
 #include "ports/machine_shell.hpp"
@@ -90,8 +91,8 @@ struct Verb {
 };
 
 // "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and site.yml runs
-// "logins". The others are for Patroni and its unit.
-constexpr std::array<Verb, 10> kVerbs{{{"gate",
+// "logins" and "replayed". The others are for Patroni and its unit.
+constexpr std::array<Verb, 11> kVerbs{{{"gate",
                                         [](const act::Context& context) {
                                           return context.manager.pass_gate(
                                               act::within(context, kGate));
@@ -104,17 +105,18 @@ constexpr std::array<Verb, 10> kVerbs{{{"gate",
                                        {"reload", act::patroni::reload_service},
                                        {"watch", watch},
                                        {"heal", heal},
-                                       {"logins", put_back_logins}}};
+                                       {"logins", put_back_logins},
+                                       {"replayed", act::await_replay_here}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
   if (arguments.front() == "leave") return leave(context, arguments.size() > 1);
   for (const auto& verb : kVerbs)
     if (verb.name == arguments.front()) return verb.body(context);
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::usage,
-                   .what = "unknown command: " + arguments.front(),
-                   .hint = "the commands are gate, watch, heal, logins and leave; with Patroni "
-                           "also promotion, stopping, starting, started, restart and reload"});
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::usage,
+      .what = "unknown command: " + arguments.front(),
+      .hint = "the commands are gate, watch, heal, logins, replayed and leave; with Patroni "
+              "also promotion, stopping, starting, started, restart and reload"});
 }
 
 }  // namespace

@@ -63,3 +63,15 @@ TEST_CASE("a standby with a flaw gives way to a sound one, unless it has more WA
   seen.nodes.at(1).server->receive = {501};
   CHECK(decide::sounder_candidate(seen, 1).empty());
 }
+
+TEST_CASE("a standby with a backlog gives way to one without, unless it has more WAL") {
+  constexpr std::uint64_t kEnd = 500U << 20U;
+  model::Observation seen{
+      {observed::silent(0), observed::standby(1, kEnd), observed::standby(2, kEnd)}};
+  seen.nodes.at(2).server->replay = {kEnd};
+  seen.nodes.at(1).server->replay = {1000};
+  CHECK(decide::sounder_candidate(seen, 1) == "n2");
+  CHECK(decide::sounder_candidate(seen, 2).empty());
+  seen.nodes.at(1).server->receive = {kEnd + 8};
+  CHECK(decide::sounder_candidate(seen, 1).empty());
+}

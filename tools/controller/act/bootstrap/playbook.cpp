@@ -134,7 +134,8 @@ ports::Command ansible_playbook(const PlaybookTask& task) {
       .argv = {"ansible-playbook", "-i", task.inventory.string(), playbook.string()},
       .environment = environment_for(task),
       .output_limit = 0,
-      .to_end = kPlaybookExitGrace};
+      .to_end = kPlaybookExitGrace,
+      .is_long = true};
   if (task.check) command.argv.insert(command.argv.end(), {"--check", "--diff"});
   if (task.may_restart_adopted)
     command.argv.insert(command.argv.end(), {"-e", "pgmahout_adopt_restart=true"});

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "controller/agent/order_switchover.hpp"
+#include "model/json.hpp"
 #include "model/layout.hpp"
 #include "model/parse.hpp"
 #include "model/stack.hpp"
@@ -101,9 +102,12 @@ model::Result<void> force_reboot(const NodeShell& remote,
 model::Result<void> switch_over(const DrillContext& context, const Break& plan,
                                 const std::function<void()>& at_the_break) {
   at_the_break();
-  return model::without_value(order_switchover(context.reach,
-                                               {*plan.leader, plan.proposal.from, plan.proposal.to},
-                                               context.within(kSwitchoverTimeout), context.print));
+  return model::without_value(
+      order_switchover(context.reach, {*plan.leader, plan.proposal.from, plan.proposal.to},
+                       context.within(kSwitchoverTimeout), [&](const nlohmann::json& progress) {
+                         if (progress.contains("step"))
+                           context.print(model::field<std::string>(progress, "step", ""));
+                       }));
 }
 
 constexpr std::array<BreakRow, 7> kBreaks{{

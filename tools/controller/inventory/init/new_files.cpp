@@ -153,8 +153,10 @@ std::string failover_text(const model::NewInventory& inventory) {
       "# What happens when the primary's PostgreSQL crashes. quickest: restart it,\n"
       "# or fail over if a standby would be writable sooner.\n"
       "pgmahout_restart: quickest\n"
-      "# Maximum size of each node's WAL archive.\n"
-      "pgmahout_archive_size: 10GB\n"
+      "# Maximum size of each node's WAL archive, and of the WAL that the primary\n"
+      "# keeps for an absent standby. auto: a twentieth and a tenth of the disk.\n"
+      "pgmahout_archive_size: auto\n"
+      "pgmahout_max_slot_wal_keep_size: auto\n"
       "# There are no backups until you name a repository outside the nodes and put\n"
       "# its keys into the vault.\n"
       "# pgmahout_backup_target: https://s3.example.com/bucket\n"
@@ -206,9 +208,12 @@ std::string ports_text(const model::NewInventory& inventory) {
       "pgmahout_haproxy: {}\n"
       "# PgBouncer in front of it: port 6432 pools transactions, and its clients get\n"
       "# no error from a planned change of primary.\n{}"
-      "pgmahout_pgbouncer: {}\n",
+      "pgmahout_pgbouncer: {}\n"
+      "# A role's sessions serve all databases, however many there are. This needs\n"
+      "# PgBouncer 1.24.\n"
+      "pgmahout_pgbouncer_shares_sessions: {}\n",
       !inventory.adopted || inventory.vip.empty() || inventory.pgpool_has_hole,
-      lacks_pooler ? kPoolerCrashesText : "", !inventory.adopted && !lacks_pooler);
+      lacks_pooler ? kPoolerCrashesText : "", !inventory.adopted && !lacks_pooler, !lacks_pooler);
   if (!model::traits_of({.stack = inventory.stack}).has_pools) return proxy;
   // An adopted server's pools follow the sessions that it had.
   const char* pools = inventory.adopted ? "" : kPoolsText;

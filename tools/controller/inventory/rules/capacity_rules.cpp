@@ -70,6 +70,18 @@ void room_for_pooler(const RuleContext& context) {
         "remove or raise pgmahout_max_connections, or lower pgmahout_pgbouncer_pool_size");
 }
 
+void databases_multiply_sessions(const RuleContext& context) {
+  auto shared = context.cluster();
+  shared.pooler.shares_sessions = true;
+  const int now = settings::max_connections(context.cluster());
+  const int then = settings::derived_max_connections(shared);
+  if (now == settings::derived_max_connections(context.cluster()) && now > 2 * then)
+    context.warn(fmt::format(
+        "a pool for each database raises max_connections to {}; with PgBouncer 1.24 and "
+        "pgmahout_pgbouncer_shares_sessions it would be {}, after a restart of the servers",
+        now, then));
+}
+
 void enough_connections(const RuleContext& context) {
   const model::Cluster cluster = with_given_pools(context.cluster());
   const std::int64_t limit = connection_limit(context.cluster());
@@ -109,7 +121,7 @@ void enough_slots(const RuleContext& context) {
         fmt::format("raise it to {} or more", needed));
 }
 
-constexpr std::array<Rule, 4> kCapacityRules{{
+constexpr std::array<Rule, 5> kCapacityRules{{
     {"enough-connections",
      "nodes x num_init_children x max_pool fits into max_connections minus the reserved "
      "connections. Otherwise full pools lock out the health checks, and a busy primary looks dead.",
@@ -117,6 +129,9 @@ constexpr std::array<Rule, 4> kCapacityRules{{
     {"room-for-pooler",
      "PgBouncer's pools for the inventory's databases fit into max_connections too.", kPoolerRoom,
      room_for_pooler},
+    {"databases-multiply-sessions",
+     "Warns if PgBouncer's pools for many databases more than double max_connections.", kPoolerRoom,
+     databases_multiply_sessions},
     {"enough-senders",
      "max_wal_senders is at least twice the number of standbys, enough to clone all at once.",
      kSenders, enough_senders},

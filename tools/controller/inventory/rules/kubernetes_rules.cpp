@@ -8,6 +8,7 @@
 #include "model/lower_case.hpp"
 #include "model/parse.hpp"
 #include "model/private_value.hpp"
+#include "settings/derived.hpp"
 #include "settings/parameter_value.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -59,32 +60,16 @@ void no_fixed_parameters(const RuleContext& context) {
   }
 }
 
-struct WrittenSize {
-  std::string name;  // as the inventory spells it; empty: it does not set it
-  double megabytes = 0;
-};
-
-WrittenSize size_of_parameter(const model::Cluster& cluster, const std::string& parameter,
-                              double default_megabytes) {
-  const auto* facts =
-      settings::postgresql_facts(parameter, cluster.postgresql.version.major_number);
-  for (const auto& [name, value] : cluster.postgresql.settings)
-    if (model::lower_case(name) == parameter)
-      return {name,
-              settings::read_number(*facts, value).value_or(0) / (facts->unit == "8kB" ? 128 : 1)};
-  return {"", default_megabytes};
-}
-
 void cnpg_takes_sizes(const RuleContext& context) {
   const auto& cluster = context.cluster();
-  if (const auto buffers = size_of_parameter(cluster, "shared_buffers", 0);
+  if (const auto buffers = settings::given_size(cluster, "shared_buffers", 0);
       buffers.megabytes > cluster.kubernetes.memory_mb)
     context.refuse_parameter(
         buffers.name,
         fmt::format("shared_buffers is more than a pod's {} MiB", cluster.kubernetes.memory_mb),
         "raise pgmahout_kubernetes_memory_mb");
-  const auto least = size_of_parameter(cluster, "min_wal_size", 80);
-  const auto most = size_of_parameter(cluster, "max_wal_size", 1024);
+  const auto least = settings::given_size(cluster, "min_wal_size", 80);
+  const auto most = settings::given_size(cluster, "max_wal_size", 1024);
   if (least.megabytes >= most.megabytes)
     context.refuse_parameter(least.name.empty() ? most.name : least.name,
                              "CloudNativePG needs min_wal_size below max_wal_size",

@@ -29,12 +29,15 @@ std::map<std::uint64_t, std::int64_t> on_history(const std::vector<model::Archiv
 
 model::BackupHoles holes_in(const model::StoredBackups& there,
                             const std::vector<model::ArchivedWal>& wal,
-                            const model::TimelineHistory& history, std::uint64_t segment_bytes) {
+                            const model::TimelineHistory& history, std::uint64_t segment_bytes,
+                            model::Lsn since) {
   model::BackupHoles holes;
   const auto usable = backups_on_history(there, history);
   if (usable.empty() || segment_bytes == 0) return holes;
-  std::uint64_t wanted = usable.front().begin.bytes / segment_bytes;
+  std::uint64_t wanted = std::max(usable.front().begin, since).bytes / segment_bytes;
   std::int64_t until = usable.front().began;
+  for (const auto& backup : usable)
+    if (backup.begin <= since) until = backup.began;
   const auto came = on_history(wal, history, segment_bytes);
   const auto add_hole = [&](std::uint64_t behind) {
     const model::Lsn begin{wanted * segment_bytes};

@@ -211,6 +211,13 @@ void add_damage(const Evidence& evidence, const model::Node& node, const model::
   if (const auto* kept = report.trouble(model::kKeptTrouble))
     findings.add("data.kept", node.name,
                  "it was copied afresh, and keeps its old data in " + kept->what);
+  if (const auto* room = report.trouble(model::kRoomTrouble))
+    findings.add("disk.no_room_for_copy", node.name, "a new copy would not fit: " + room->what);
+  if (const auto* pages = report.trouble(model::kSmallPagesTrouble))
+    findings.add("server.small_pages", node.name,
+                 "its shared_buffers of " + pages->what + " are not in huge pages");
+  for (const auto& work : report.troubles)
+    if (work.topic == model::kWorkTrouble) findings.add("node.working", node.name, work.what);
   if (const auto* locked = report.trouble(model::kLockedTrouble))
     findings.add("server.locked", node.name, locked->what + ", since " + locked->since);
 }

@@ -104,11 +104,60 @@ std::string no_rejoin(const Evidence& evidence, const std::vector<Finding>& find
   });
 }
 
+struct ReplayTime {
+  std::int64_t ms = 0;
+  const model::Node* node = nullptr;
+};
+
+// The quickest first.
+std::vector<ReplayTime> replay_times(const Evidence& evidence) {
+  std::vector<ReplayTime> times;
+  for (const model::Node& node : evidence.cluster.nodes) {
+    const auto* server = evidence.server(node);
+    if (&node == evidence.primary || !evidence.cluster.confirms(node) || server == nullptr)
+      continue;
+    const auto* row = evidence.row(node);
+    const auto* primary = evidence.server(*evidence.primary);
+    std::int64_t backlog = 0;
+    if (row != nullptr)
+      backlog = row->lag_bytes.value_or(0);
+    else if (primary != nullptr)
+      backlog = static_cast<std::int64_t>(primary->state.write.bytes - server->state.replay.bytes);
+    const auto speed =
+        evidence.report(node)->replay_bytes_per_second.value_or(model::kUsualReplayBytesPerSecond);
+    times.push_back({node.witness ? 0
+                                  : std::max<std::int64_t>(backlog, 0) * 1000 /
+                                        std::max<std::int64_t>(speed, 1),
+                     &node});
+  }
+  std::ranges::stable_sort(times, {}, &ReplayTime::ms);
+  return times;
+}
+
+// A standby serves, and confirms the commits of another, only when it has replayed all that it has.
+void add_failover_time(const Evidence& evidence, model::Readiness& readiness) {
+  const auto takeover = evidence.report(*evidence.primary)->takeover_ms;
+  auto times = replay_times(evidence);
+  const auto winner =
+      std::ranges::find_if(times, [](const auto& each) { return each.node->may_lead(); });
+  if (!takeover || winner == times.end()) return;
+  ReplayTime longest = *winner;
+  times.erase(winner);
+  const auto& replication = evidence.cluster.replication;
+  if (const auto needed = std::min<std::ptrdiff_t>(replication.confirmations, std::ssize(times));
+      replication.is_strict() && needed > 0)
+    longest = std::ranges::max(longest, *(times.begin() + needed - 1), {}, &ReplayTime::ms);
+  readiness.failover_seconds = (*takeover + longest.ms + 500) / 1000;
+  if (longest.ms >= *takeover) readiness.waits_for = longest.node->name;
+}
+
 }  // namespace
 
 model::Readiness judge_readiness(const Evidence& evidence, const std::vector<Finding>& findings) {
-  return {.no_failover = no_failover(evidence, findings),
-          .no_rejoin = no_rejoin(evidence, findings)};
+  model::Readiness readiness{.no_failover = no_failover(evidence, findings),
+                             .no_rejoin = no_rejoin(evidence, findings)};
+  if (readiness.no_failover.empty()) add_failover_time(evidence, readiness);
+  return readiness;
 }
 
 std::vector<Finding> obstacles_seen_by(const model::Cluster& cluster, const model::Node& node,

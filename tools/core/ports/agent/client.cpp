@@ -1,5 +1,8 @@
 #include "ports/agent/client.hpp"
 
+#include <fmt/format.h>
+#include <unistd.h>
+
 #include <optional>
 
 #include "model/json.hpp"
@@ -9,15 +12,24 @@ namespace pgmahout::agent {
 
 namespace {
 
+constexpr ports::Duration kReconnectDelay{2000};
+constexpr ports::Duration kCancelTimeout{5000};
+
 // Parses the agent's output line by line.
 class Conversation {
  public:
-  Conversation(const std::string& node, const OnProgress& on_progress)
-      : node_(node), on_progress_(on_progress) {}
+  Conversation(const std::string& node, const ports::Deadline& deadline,
+               const OnProgress& on_progress)
+      : node_(node), deadline_(deadline), on_progress_(on_progress) {}
 
   void hear(std::string_view line) {
-    const auto json = model::parse_json(line);
+    const auto json = from_protocol_line(line);
     if (!json.is_object()) return;
+    if (json.contains("moving")) {
+      const auto words = model::field<std::string>(json, "moving", "");
+      deadline_.note_progress(words);
+      if (!words.empty() && on_progress_) on_progress_({{"work", words}});
+    }
     if (const auto found = json.find("progress"); found != json.end() && on_progress_)
       on_progress_(*found);
     if (const auto found = json.find("result"); found != json.end()) answer_ = result(*found);
@@ -39,6 +51,7 @@ class Conversation {
   }
 
   const std::string& node_;
+  const ports::Deadline& deadline_;
   const OnProgress& on_progress_;
   std::optional<model::Result<nlohmann::json>> answer_;
 };
@@ -61,15 +74,46 @@ model::Result<nlohmann::json> Client::call(const ports::Target& target, nlohmann
                                            const OnProgress& on_progress) {
   request["version"] = kProtocolVersion;
   request["deadline"] = std::clamp<std::int64_t>(deadline.remaining().count() / 1000, 1, 86400);
-  Conversation conversation(target.node, on_progress);
+  Conversation conversation(target.node, deadline, on_progress);
   const ports::Command command{
       .argv = argv_,
       .input = model::to_line(request) + "\n",
       .on_output_line = [&](std::string_view line) { conversation.hear(line); }};
   const auto result = shell_.run(target, command, deadline);
+  is_cut_off_ = !result && !conversation.answer();
   if (const auto& answer = conversation.answer()) return *answer;
   if (!result) return std::unexpected(result.error());
   return std::unexpected(no_agent(*result, target, command));
+}
+
+model::Result<nlohmann::json> Client::call_as_job(const ports::Target& target,
+                                                  const nlohmann::json& request,
+                                                  const ports::Deadline& deadline,
+                                                  const OnProgress& on_progress) {
+  auto& clock = deadline.clock();
+  auto job = request;
+  job["job"] = fmt::format("{} {}", getpid(), ports::timestamp(clock));
+  std::optional<ports::TimePoint> heard;
+  const auto listening =
+      deadline.telling([&](const std::string& /*words*/) { heard = clock.now(); });
+  auto answer = call(target, job, listening, on_progress);
+  // An older agent refuses the field before it does anything.
+  if (!heard && !answer && answer.error().what.contains("no field \"job\""))
+    return call(target, request, deadline, on_progress);
+  if (!heard) return answer;
+  for (auto cut = clock.now();
+       is_cut_off_ && !deadline.over() && clock.since(cut) < kLongestBreak;) {
+    deadline.sleep(kReconnectDelay);
+    const auto before = heard;
+    answer = call(target, job, listening, on_progress);
+    if (heard != before) cut = clock.now();
+  }
+  if (!is_cut_off_) return answer;
+  if (!deadline.over() ||
+      !call(target, {{"operation", "cancel"}, {"job", job["job"]}}, deadline.apart(kCancelTimeout)))
+    answer.error().hint =
+        "the node may be going on with it: see pgmahout status, or run it again to wait for it";
+  return answer;
 }
 
 bool is_unknown_operation(const model::Error& error) {

@@ -8,6 +8,10 @@
 
 namespace pgmahout::agent {
 
+/// How long a copy waits for a broken connection.
+inline constexpr ports::Duration kLongestBreak{120000};
+
+/// Long work is told as {"work": WORDS}.
 using OnProgress = std::function<void(const nlohmann::json&)>;
 
 /// Runs a host's agent for one request, passes on its progress, and returns its result or error. It
@@ -22,9 +26,17 @@ class Client {
                                                    const ports::Deadline& deadline,
                                                    const OnProgress& on_progress = {});
 
+  /// Like call(), but the work goes on through a break of the connection, and this call finds it
+  /// again. When the deadline is over, the work is cancelled.
+  [[nodiscard]] model::Result<nlohmann::json> call_as_job(const ports::Target& target,
+                                                          const nlohmann::json& request,
+                                                          const ports::Deadline& deadline,
+                                                          const OnProgress& on_progress);
+
  private:
   ports::Shell& shell_;
   std::vector<std::string> argv_;
+  bool is_cut_off_ = false;  ///< the last call lost its connection, or its time
 };
 
 /// Whether the agent answered that it does not know the operation, because its version is older.

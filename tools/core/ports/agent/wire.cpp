@@ -1,7 +1,10 @@
 #include "ports/agent/wire.hpp"
 
+#include <algorithm>
 #include <array>
 #include <utility>
+
+#include "model/json.hpp"
 
 namespace pgmahout::agent {
 
@@ -24,6 +27,8 @@ std::string text_of(const nlohmann::json& json, const char* name) {
   const auto found = json.find(name);
   return found != json.end() && found->is_string() ? found->get<std::string>() : "";
 }
+
+constexpr char kEscape = '\x1b';
 
 constexpr unsigned kFirstOfTwo = 0xC0;  // UTF-8 lead byte below U+0100: 0xC2 or 0xC3
 constexpr unsigned kNext = 0x80;
@@ -56,6 +61,46 @@ model::Error error_from_json(const nlohmann::json& json, const std::string& node
   for (const auto& [kind, name] : kKinds)
     if (name == text_of(json, "kind")) error.kind = kind;
   return error;
+}
+
+// '#', the other members as JSON, a tab, and the bytes. Among those, kEscape and a digit stand for
+// a newline or for kEscape itself.
+std::string to_protocol_line(const nlohmann::json& json) {
+  const auto progress = json.find("progress");
+  if (progress == json.end() || !progress->contains("raw"))
+    return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  auto others = nlohmann::json::object();
+  for (const auto& [name, value] : progress->items())
+    if (name != "raw") others[name] = value;
+  const auto& bytes = progress->at("raw").get_ref<const std::string&>();
+  std::string line = "#" + model::to_line(others) + "\t";
+  line.reserve(line.size() + bytes.size() + bytes.size() / 16);
+  for (const char each : bytes) {
+    if (each == '\n' || each == kEscape)
+      line += {kEscape, each == kEscape ? '1' : '0'};
+    else
+      line += each;
+  }
+  return line;
+}
+
+nlohmann::json from_protocol_line(std::string_view line) {
+  const auto tab = line.find('\t');
+  if (!line.starts_with('#') || tab == std::string_view::npos) return model::parse_json(line);
+  auto progress = model::parse_json(line.substr(1, tab - 1));
+  if (!progress.is_object()) return nullptr;
+  std::string bytes;
+  bytes.reserve(line.size());
+  for (line.remove_prefix(tab + 1); !line.empty();) {
+    const auto plain = std::min(line.find(kEscape), line.size());
+    bytes += line.substr(0, plain);
+    if (plain + 1 < line.size()) bytes += line[plain + 1] == '0' ? '\n' : kEscape;
+    line.remove_prefix(std::min(plain + 2, line.size()));
+  }
+  progress["raw"] = std::move(bytes);
+  nlohmann::json whole;
+  whole["progress"] = std::move(progress);
+  return whole;
 }
 
 std::string bytes_to_text(std::string_view bytes) {

@@ -20,6 +20,14 @@ inline constexpr int kProtocolVersion = 1;
 /// The inverse of to_json(). `node` is used if the answer names no node.
 [[nodiscard]] model::Error error_from_json(const nlohmann::json& json, const std::string& node);
 
+/// A line of an agent's output, without its end. It is JSON, except for progress with a member
+/// "raw": that holds any bytes, which go nearly as they are, because gigabytes of WAL take this
+/// way.
+[[nodiscard]] std::string to_protocol_line(const nlohmann::json& json);
+
+/// The inverse. Any other line gives no object.
+[[nodiscard]] nlohmann::json from_protocol_line(std::string_view line);
+
 /// Encodes bytes as text for JSON. Each byte becomes the code point of its value, so ASCII is
 /// unchanged.
 [[nodiscard]] std::string bytes_to_text(std::string_view bytes);

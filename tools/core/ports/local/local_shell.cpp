@@ -7,6 +7,7 @@
 #include <cerrno>
 
 #include "ports/local/child.hpp"
+#include "ports/local/process_work.hpp"
 #include "ports/stream_capture.hpp"
 
 namespace pgmahout::ports::local {
@@ -128,7 +129,8 @@ model::Result<ShellResult> LocalShell::run(const Target& target, const Command& 
     return std::unexpected(child.error());
   }
   Exchange exchange(*child, command);
-  GracePeriod grace(*child, command, deadline);
+  const auto limit = command.is_long ? deadline.watching(family_works(child->pid)) : deadline;
+  GracePeriod grace(*child, command, limit);
   // A daemon that the command left behind may keep the pipes open, so wait for the exit, not EOF.
   while (true) {
     if (const auto status = exit_status(*child)) return exchange.finish(*status);

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <span>
 
+#include "model/amounts.hpp"
 #include "model/control_data.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/ask_nodes.hpp"
@@ -25,6 +27,7 @@ constexpr ports::Duration kArchiverQueryTimeout{2000};
 constexpr ports::Duration kRepositorySetupTimeout{60000};
 constexpr ports::Duration kPushTimeout{120000};
 constexpr ports::Duration kPushRetryDelay{10000};
+constexpr ports::Duration kQueueInterval{5000};
 
 }  // namespace
 
@@ -70,8 +73,13 @@ void Archiver::poll() {
   const auto files = archived_in(directory);
   if (!server->state.in_recovery && note_.is_due(!files.empty()))
     note_.write(server->state.system_identifier);
-  for (const auto& file : files)
-    if (context_.deadline.over() || !bring(file, *server)) return;
+  for (std::span left(files); !left.empty(); watch_queue()) {
+    const auto together = bring_together(left, *server);
+    if (context_.deadline.over() || (together == 0 && !bring(left.front(), *server))) return;
+    left = left.subspan(std::max<std::size_t>(together, 1));
+    if (!server->state.in_recovery && note_.is_due(false))
+      note_.write(server->state.system_identifier);
+  }
   works();
   log_dropped();
 }
@@ -129,6 +137,26 @@ void Archiver::fetch_wal_of_last_primary(const Server& server) {
   }
 }
 
+// Returns how many of the first files are done with.
+std::size_t Archiver::bring_together(std::span<const std::string> files, const Server& server) {
+  const fs::path waiting = waiting_directory(context_);
+  const auto is_segment_to_push = [&](const std::string& file) {
+    return file.size() == model::kWalNameLength && fs::exists(waiting / file) &&
+           decide::fate_of(file, server.state, server.accepted, server.control.wal_segment_bytes) ==
+               decide::WalFate::push;
+  };
+  files = files.first(std::min(files.size(), kMostPushedTogether));
+  files = {files.begin(), std::ranges::find_if_not(files, is_segment_to_push)};
+  if (files.size() < 2) return 0;
+  const auto leave_queue = [&](const std::string& file) {
+    std::error_code failure;
+    fs::remove(waiting / file, failure);
+    watch_queue();
+  };
+  return backups_.push_together(server.state.system_identifier, waiting, files, leave_queue,
+                                context_.deadline.within(kPushTimeout));
+}
+
 bool Archiver::bring(const std::string& file, const Server& server) {
   const fs::path path = fs::path(waiting_directory(context_)) / file;
   const auto fate =
@@ -137,14 +165,14 @@ bool Archiver::bring(const std::string& file, const Server& server) {
   if (fate == decide::WalFate::discard)
     context_.log.warn("{} is not sent to the backups: it is unfinished, or on an abandoned branch",
                       file);
-  if (fate == decide::WalFate::push) {
+  // A missing file was pushed by a restore, or dropped by archive_wal. The survey finds that gap.
+  if (fate == decide::WalFate::push && fs::exists(path)) {
     const auto done =
         backups_.push(server.state.system_identifier, path, context_.deadline.within(kPushTimeout));
-    // A missing file is fine if a restore has pushed it, but is a failure if archive_wal is
-    // dropping WAL.
-    if (!done && (fs::exists(path) || fs::exists(path.parent_path() / kDroppedWal)))
+    if (!done && (fs::exists(path) || fs::exists(path.parent_path() / kDroppedWal))) {
       failed(done.error());
-    if (!done) return false;
+      return false;
+    }
   }
   std::error_code failure;
   fs::remove(path, failure);
@@ -166,7 +194,22 @@ void Archiver::works() {
   if (!failure_.empty()) context_.log.info("WAL reaches the backups again");
   failure_.clear();
   failing_since_.clear();
-  note_waiting_wal(context_, "", "", {});
+  next_measure_ = {};
+  watch_queue();
+}
+
+// A push that is only slow is a success, and yet the queue may outgrow the archive.
+void Archiver::watch_queue() {
+  const auto& clock = context_.deadline.clock();
+  if (clock.now() < next_measure_) return;
+  next_measure_ = clock.now() + kQueueInterval;
+  const auto queue = measure_queue(context_);
+  if (!queue.long_since) return note_waiting_wal(context_, "", "", {});
+  note_waiting_wal(context_,
+                   ports::timestamp(std::chrono::system_clock::from_time_t(*queue.long_since)),
+                   "it is sent too slowly, and " +
+                       model::human_bytes(static_cast<std::uint64_t>(queue.bytes)) + " are waiting",
+                   queue);
 }
 
 // A survey finds the gap only after later WAL has been pushed.

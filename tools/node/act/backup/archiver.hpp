@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -11,8 +12,9 @@
 
 namespace pgmahout::act {
 
-/// Pushes finished WAL files to the backup repository, one at a time. PostgreSQL itself only
-/// archives locally: a hanging repository would block its shutdown, and so delay a failover.
+/// Pushes finished WAL files to the backup repository, several at a time when they queue up.
+/// PostgreSQL itself only archives locally: a hanging repository would block its shutdown, and so
+/// delay a failover.
 class Archiver {
  public:
   Archiver(const Context& context, ports::Backups& backups)
@@ -28,18 +30,22 @@ class Archiver {
   [[nodiscard]] bool prepared(const Server& server);
   [[nodiscard]] bool bring_history(const Server& server);
   void fetch_wal_of_last_primary(const Server& server);
+  [[nodiscard]] std::size_t bring_together(std::span<const std::string> files,
+                                           const Server& server);
   [[nodiscard]] bool bring(const std::string& file, const Server& server);
   void failed(const model::Error& error);
   void works();
+  void watch_queue();
   void log_dropped();
 
   const Context& context_;
   ports::Backups& backups_;
   NoteWriter note_;
   std::optional<model::SystemIdentifier> prepared_for_;
-  std::string failure_;        // the last error, so that it is logged once
-  std::string failing_since_;  // a timestamp; empty while pushing works
-  ports::TimePoint again_;     // earliest time of the next attempt
+  std::string failure_;            // the last error, so that it is logged once
+  std::string failing_since_;      // a timestamp; empty while pushing works
+  ports::TimePoint next_measure_;  // of the queue
+  ports::TimePoint again_;         // earliest time of the next attempt
 };
 
 }  // namespace pgmahout::act

@@ -15,6 +15,8 @@ namespace pgmahout::act {
 namespace {
 
 std::string scratch_directory(const Context& context) {
+  const auto& given = context.cluster.backup.test_directory;
+  if (!given.empty()) return given + "/pgmahout-" + context.self.name + "/restored";
   return context.cluster.postgresql.data_directory + ".pgmahout-restored";
 }
 
@@ -54,8 +56,9 @@ model::Result<void> check_room(const Context& context, const fs::path& directory
       refused(context,
               fmt::format("{} MiB are needed in {}, and {} are free", needed >> 20U,
                           directory.parent_path().string(), space.available >> 20U),
-              directory == scratch_directory(context) ? "make room there"
-                                                      : "name a directory on another disk"));
+              directory == scratch_directory(context)
+                  ? "make room there, or set pgmahout_backup_test_directory"
+                  : "name a directory on another disk"));
 }
 
 // Waits for the latest WAL first: it shows whether the cluster has started a new timeline.
@@ -70,7 +73,7 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
       order.on_step("the last WAL did not arrive, continuing without it: " + done.error().what);
   }
   const auto own = order.lost ? std::nullopt : running_timeline(context, order.primary);
-  const auto there = survey(context, backups, cluster, order.timeline, own);
+  const auto there = survey(context, backups, cluster, {order.timeline, own, order.target});
   if (!there) return std::unexpected(there.error());
   const auto source = decide::choose_source(*there, order.target);
   if (!source) return std::unexpected(source.error());
@@ -83,7 +86,7 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
       !done)
     return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");
-  const auto last_commit = server.replay(came && source->has_all_since);
+  const auto last_commit = server.replay(*source, came && source->has_all_since);
   if (!last_commit) return std::unexpected(last_commit.error());
   return Aside{order.directory, *last_commit};
 }

@@ -18,7 +18,7 @@ struct AsideOrder {
   std::string directory;
   model::RestoreTarget target;
   std::function<void(const std::string& step)> on_step = [](const std::string&) {};
-  std::function<void(int percent)> on_progress = [](int) {};
+  ports::OnBackupProgress on_progress = [](const ports::BackupProgress&) {};
 };
 
 /// The restored data, with a private server running on them.

@@ -1,6 +1,7 @@
 #include "node/act/backup/last_wal.hpp"
 
 #include <set>
+#include <utility>
 
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/queue.hpp"
@@ -15,6 +16,7 @@ namespace {
 
 constexpr ports::Duration kArchiveCatchUpTimeout{90000};
 constexpr ports::Duration kFirstAnswerTimeout{20000};
+constexpr ports::Duration kQueuePoll{250};
 
 namespace fs = std::filesystem;
 
@@ -28,7 +30,9 @@ struct WalRescue {
   fs::path pg_wal = fs::path(context.cluster.postgresql.data_directory) / "pg_wal";
 
   [[nodiscard]] model::Result<void> push(const fs::path& file) const {
-    return backups.push(end.cluster, file, context.deadline);
+    auto done = backups.push(end.cluster, file, context.deadline);
+    if (done) context.deadline.note_progress();
+    return done;
   }
 
   [[nodiscard]] model::Result<void> push_history() const {
@@ -79,8 +83,54 @@ model::Result<void> push_queue(const Context& context, ports::Backups& backups) 
     const auto done = backups.push(*cluster, waiting / file, context.deadline);
     if (!done && fs::exists(waiting / file)) return std::unexpected(done.error());
     if (auto gone = ports::remove_tree(waiting / file); !gone) return gone;
+    context.deadline.note_progress();
   }
   return {};
+}
+
+model::Lsn oldest_own_wal(const Context& context, std::uint64_t segment_bytes) {
+  auto oldest = model::kLastLsn;
+  for (const auto& directory :
+       {waiting_directory(context), context.cluster.postgresql.data_directory + "/pg_wal"})
+    for (const auto& name : archived_in(directory))
+      if (const auto file = model::parse_wal_name(name, segment_bytes))
+        oldest = std::min(oldest, {file->number * segment_bytes});
+  return oldest;
+}
+
+std::vector<std::string> segments_in_queue(const Context& context) {
+  auto names = archived_in(waiting_directory(context));
+  std::erase_if(names,
+                [](const std::string& name) { return name.size() != model::kWalNameLength; });
+  return names;
+}
+
+// pgBackRest waits a minute for the file that it has finished. A long queue takes longer, and files
+// before that one may arrive after it.
+model::Result<void> await_own_wal(const Context& context, ports::Backups& backups,
+                                  const model::SystemIdentifier& cluster) {
+  const auto oldest = [&] {
+    const auto names = segments_in_queue(context);
+    return names.empty() ? "" : names.front();
+  };
+  const std::string first = oldest();
+  Context watched = context;
+  watched.deadline = context.deadline.watching([&, before = first]() mutable {
+    const auto now = oldest();
+    return std::exchange(before, now) != now;
+  });
+  auto done = backups.catch_up(cluster, watched.deadline);
+  const auto queued = segments_in_queue(context);
+  if (queued.empty() || (!done && (first.empty() || oldest() == first))) return done;
+  const auto has_arrived = [&] {
+    const auto now = oldest();
+    return now.empty() || now > queued.back();
+  };
+  if (ports::wait_until(has_arrived, watched.deadline, kQueuePoll)) return {};
+  return std::unexpected(
+      model::Error{.what = "the WAL file " + oldest() + " does not get to the backups",
+                   .node = context.self.name,
+                   .hint = "see pgmahout status"});
 }
 
 }  // namespace
@@ -116,10 +166,11 @@ model::Result<model::WalEnd> save_wal(const Context& context, ports::Backups& ba
   // pgBackRest would retry for minutes, and then again on each other node.
   if (const auto up = backups.list(end->cluster, context.deadline.within(kFirstAnswerTimeout)); !up)
     return std::unexpected(up.error());
-  const auto wal = backups.wal(end->cluster, context.deadline);
+  const auto wal = backups.wal(end->cluster, oldest_own_wal(context, control->wal_segment_bytes),
+                               context.deadline);
   if (!wal) return std::unexpected(wal.error());
   std::set<std::string> there;
-  for (const auto& file : *wal) there.insert(file.name);
+  for (const auto& file : wal->files) there.insert(file.name);
   const WalRescue rescue{context, backups, *end, control->wal_segment_bytes};
   auto done = rescue.push_history();
   if (done) done = rescue.push_whole_files(there);
@@ -135,7 +186,7 @@ model::Result<void> await_wal_of(const Context& context, ports::Backups& backups
     return model::without_value(ask_agent(bounded, primary, {{"operation", "wal-so-far"}}));
   const auto cluster = data_identifier(context);
   if (!cluster) return std::unexpected(cluster.error());
-  return backups.catch_up(*cluster, bounded.deadline);
+  return await_own_wal(bounded, backups, *cluster);
 }
 
 }  // namespace pgmahout::act

@@ -1,6 +1,7 @@
 #include "node/act/backup/make_backup.hpp"
 
 #include <ctime>
+#include <utility>
 
 #include "decide/backup/backup_node.hpp"
 #include "decide/backup/choice.hpp"
@@ -8,7 +9,9 @@
 #include "decide/backup/holes.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
+#include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/replication/checkpoint.hpp"
 
 namespace pgmahout::act {
@@ -21,6 +24,36 @@ model::Result<void> leave_to_primary(const Context& context, const ports::Backup
   const auto kind = model::kBackupKinds.at(static_cast<std::size_t>(order.kind));
   return model::without_value(ask_agent(within(context, std::chrono::hours{23}), *order.primary,
                                         {{"operation", "backup"}, {"kind", kind}}));
+}
+
+// At its end a backup waits for its WAL, behind all that is queued. pgBackRest has limits of its
+// own for all else.
+model::Result<void> back_up(const Context& context, ports::Backups& backups,
+                            const model::SystemIdentifier& cluster, const model::Node& primary,
+                            ports::BackupOrder order) {
+  constexpr ports::Duration kQueueStandstill{90000};
+  static constexpr ports::Duration kQueueLookInterval{10000};
+  Context watched = within(context, kQueueStandstill);
+  auto& clock = context.deadline.clock();
+  std::string oldest;
+  watched.deadline = watched.deadline.watching([&, asked = clock.now()]() mutable {
+    if (clock.since(asked) < kQueueLookInterval) return false;
+    asked = clock.now();
+    const auto queue = queued_at(context, primary).value_or(std::vector<std::string>{});
+    const auto before = std::exchange(oldest, queue.empty() ? "" : queue.front());
+    return oldest.empty() || oldest != before;
+  });
+  WorkReport report(watched, Work::backup, "backing up");
+  order.on_progress = [&, also = order.on_progress](const ports::BackupProgress& progress) {
+    report.tell(progress.bytes, progress.total);
+    also(progress);
+  };
+  auto done = backups.make(cluster, order, watched.deadline);
+  if (done || done.error().kind != model::ErrorKind::no_answer || oldest.empty()) return done;
+  return std::unexpected(model::Error{
+      .what = "the backup's WAL does not get to the backups: " + oldest + " is still waiting",
+      .node = primary.name,
+      .hint = "see pgmahout status"});
 }
 
 std::int64_t now(const Context& context) {
@@ -44,14 +77,17 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
   if (!cluster) return std::unexpected(cluster.error());
   if (auto done = await_checkpoint(context, primary); !done) return std::unexpected(done.error());
   if (primary.name != context.self.name) order.primary = &primary;
-  auto done = backups.make(*cluster, order, context.deadline);
+  auto done = back_up(context, backups, *cluster, primary, order);
   if (!done && order.primary != nullptr && done.error().what == ports::local::kOtherVersion)
     done = leave_to_primary(context, order);
   if (!done) return std::unexpected(done.error());
-  const auto kept = survey_own(context, backups);
+  const auto surveyed = survey_own(context, backups);
+  if (!surveyed) context.log.warn("the WAL was not looked at: {}", to_string(surveyed.error()));
+  const auto kept = surveyed ? model::Result<model::StoredBackups>(surveyed->backups)
+                             : list_own(context, backups);
   if (!kept) return std::unexpected(kept.error());
-  note_last_backup(context, kept->backups);
-  if (!kept->backups.empty()) return kept->backups.back();
+  note_last_backup(context, *kept);
+  if (!kept->empty()) return kept->back();
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::internal,
                    .what = "the backup finished, but the repository does not list it",
@@ -64,14 +100,18 @@ namespace {
 model::Result<void> make_due_backup(const Context& context, ports::Backups& backups,
                                     const model::Node& primary,
                                     const model::TimelineHistory& history) {
-  const auto there = survey_own(context, backups);
+  const auto there = list_own(context, backups);
   if (!there) return std::unexpected(there.error());
-  auto kind = decide::due_backup(context.cluster.backup,
-                                 decide::backups_on_history(there->backups, history),
-                                 local_minutes(now(context)), local_minutes);
-  if (!kind && decide::has_open_hole(there->holes)) kind = model::BackupKind::difference;
+  auto kind =
+      decide::due_backup(context.cluster.backup, decide::backups_on_history(*there, history),
+                         local_minutes(now(context)), local_minutes);
   if (!kind) {
-    note_last_backup(context, there->backups);
+    const auto surveyed = survey_own(context, backups);
+    if (!surveyed) return std::unexpected(surveyed.error());
+    if (decide::has_open_hole(surveyed->holes)) kind = model::BackupKind::difference;
+  }
+  if (!kind) {
+    note_last_backup(context, *there);
     return {};
   }
   const auto made = make_backup(context, backups, primary, {.kind = *kind});

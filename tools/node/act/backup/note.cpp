@@ -106,7 +106,35 @@ void note_window(const Context& context, const model::SystemIdentifier& cluster,
     record["hole_from"] = model::moment_in_words(hole.from);
     record["hole_to"] = hole.is_open() ? "" : model::moment_in_words(hole.to);
   }
+  // The last file is listed again, so that the next survey knows where the WAL ends.
+  auto checked = survey.reach.end.bytes - std::min(survey.reach.end.bytes, survey.segment_bytes);
+  for (const auto& hole : survey.holes) {
+    if (hole.is_open())
+      checked = std::min(checked, hole.begin.bytes - survey.segment_bytes);
+    else
+      record["closed_hole"] = {{"from", hole.from},
+                               {"to", hole.to},
+                               {"begin", hole.begin.bytes},
+                               {"end", hole.end.bytes}};
+  }
+  if (!survey.backups.empty() && checked > 0)
+    record["checked"] = {{"timeline", survey.history.timeline.number}, {"lsn", checked}};
   write_record(context, kWindowRecord, record);
+}
+
+EarlierSurvey noted_survey(const Context& context, const model::SystemIdentifier& cluster) {
+  const auto record = read_record(context, kWindowRecord);
+  EarlierSurvey earlier;
+  if (text_in(record, "cluster") != to_string(cluster)) return earlier;
+  if (const auto part = record.find("checked"); part != record.end())
+    earlier.checked = {{model::field<std::uint32_t>(*part, "timeline", 0)},
+                       {model::field<std::uint64_t>(*part, "lsn", 0)}};
+  if (const auto part = record.find("closed_hole"); part != record.end())
+    earlier.hole = {.from = model::field<std::int64_t>(*part, "from", 0),
+                    .to = model::field<std::int64_t>(*part, "to", 0),
+                    .begin = {model::field<std::uint64_t>(*part, "begin", 0)},
+                    .end = {model::field<std::uint64_t>(*part, "end", 0)}};
+  return earlier;
 }
 
 void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,

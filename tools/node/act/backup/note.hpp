@@ -35,4 +35,13 @@ void note_window(const Context& context, const model::SystemIdentifier& cluster,
 void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,
                       const WalQueue& queue);
 
+/// The results of this node's last survey that the next one builds on.
+struct EarlierSurvey {
+  std::optional<model::WalPosition> checked;
+  std::optional<model::BackupHole> hole;  ///< the last that a backup has closed
+};
+
+[[nodiscard]] EarlierSurvey noted_survey(const Context& context,
+                                         const model::SystemIdentifier& cluster);
+
 }  // namespace pgmahout::act

@@ -8,6 +8,8 @@
 #include <span>
 
 #include "model/wal_file.hpp"
+#include "node/act/long_work.hpp"
+#include "node/ports/local/pgbackrest.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {
@@ -67,13 +69,17 @@ model::Result<void> OldWal::fetch_all(const std::vector<std::string>& names) {
                             bytes > most_ ? "a copy of all data" : "the disk has room for"),
         .node = context_.self.name});
   most_ -= bytes;
-  const auto at_a_time = static_cast<std::size_t>(context_.cluster.backup.processes);
+  const auto at_a_time = static_cast<std::size_t>(
+      std::max(context_.cluster.backup.processes, ports::local::kWalProcesses));
+  WorkReport report(context_, Work::replay, "fetching old WAL");
+  report.tell(0, bytes);
   for (std::span left(names); !left.empty();) {
     const auto some = left.first(std::min(at_a_time, left.size()));
     for (const auto& done : ports::at_once(
              context_.runner, some, [&](const std::string& name) { return fetch_one(name); }))
       if (!done) return done;
     left = left.subspan(some.size());
+    report.tell(bytes - left.size() * segment_bytes_, bytes);
   }
   context_.log.info("fetched {} files of old WAL", names.size());
   return {};

@@ -5,10 +5,15 @@
 #include <array>
 #include <filesystem>
 
+#include "model/parse.hpp"
+#include "model/wal_file.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/replication/standby_files.hpp"
 #include "node/ports/local/no_network.hpp"
 #include "node/ports/local/pgbackrest.hpp"
+#include "node/ports/local/proc_files.hpp"
 #include "ports/files.hpp"
+#include "render/memory.hpp"
 #include "render/quote.hpp"
 #include "render/template.hpp"
 
@@ -21,6 +26,7 @@ constexpr ports::Duration kPrivateServerPoll{200};
 constexpr ports::Duration kClearTimeout{120000};
 constexpr const char* kLog = "/log";
 constexpr const char* kPidFile = "/postmaster.pid";
+constexpr const char* kFetchedWal = ".pgmahout-fetched";
 constexpr const char* kWalCheckScript = "pgmahout_judge_wal";
 constexpr const char* kWalCheckMark = "the restore ends: ";
 constexpr const char* kSeal = "# From here on: the seal of pgmahout's private server.\n";
@@ -28,7 +34,6 @@ constexpr const char* kSealedSettings = R"(listen_addresses = ''
 unix_socket_permissions = '0700'
 external_pid_file = ''
 cluster_name = 'restored'
-shared_buffers = '128MB'
 ssl = off
 # No subscription takes what was meant for the cluster, and no extension runs its jobs.
 max_logical_replication_workers = 0
@@ -59,6 +64,13 @@ std::string behind(std::string_view mark, const std::string& log) {
   return log.substr(at + mark.size(), log.find('\n', at) - at - mark.size());
 }
 
+// Beside the data, because pgBackRest may fetch on for a moment after the server's last request.
+model::Result<void> remove_fetched_wal(const std::string& data) {
+  std::error_code unknown;
+  return ports::remove_tree(std::filesystem::weakly_canonical(data, unknown).string() +
+                            kFetchedWal);
+}
+
 std::string last_commit_in(const std::string& log) {
   return behind("last completed transaction was at log time ", log);
 }
@@ -80,9 +92,13 @@ model::Result<void> PrivateServer::write_configuration() const {
   for (const auto* quoted : {&included, &data, &home, &rules})
     if (!*quoted) return std::unexpected(quoted->error());
   const auto restored = ports::read_file(data_ + "/postgresql.auto.conf");
-  const std::string sealed = unsealed(restored.value_or("")) + kSeal + kSealedSettings +
-                             fmt::format("unix_socket_directories = {}\nhba_file = {}\nport = {}\n",
-                                         *home, *rules, context_.cluster.postgresql.port);
+  // Beside the data the node's own server needs the memory.
+  const auto buffers =
+      render::memory_settings(is_in_place() ? context_.self.memory_mb : 0, 1).shared_buffers;
+  const std::string sealed =
+      unsealed(restored.value_or("")) + kSeal + kSealedSettings +
+      fmt::format("unix_socket_directories = {}\nhba_file = {}\nport = {}\nshared_buffers = {}MB\n",
+                  *home, *rules, context_.cluster.postgresql.port, buffers);
   const std::string own = fmt::format("include {}\ndata_directory = {}\n", *included, *data);
   return ports::replace_files({{home_ + "/postgresql.conf", own},
                                {data_ + "/postgresql.auto.conf", sealed},
@@ -99,9 +115,18 @@ model::Result<void> PrivateServer::write_judge() const {
     return std::unexpected(model::Error{.what = "pgBackRest's restore_command is not in " + conf,
                                         .node = context_.self.name});
   text.insert(at + kEndOfFetch.size(), fmt::format("; sh ./{} $? %f %p", kWalCheckScript));
+  // pgBackRest fetches the next files meanwhile. Its lock is also that of the node's own pushes,
+  // unless the restore has handed one down. The server runs the command in its data directory,
+  // whose path might need quoting.
+  const auto line = text.rfind('\n', at) + 1;
+  const bool has_own_lock = std::string_view(text).substr(line, at - line).contains("--lock-path=");
+  if (!has_own_lock) text.insert(at, fmt::format(R"(--lock-path="$PWD{}" )", kFetchedWal));
+  text.insert(at, fmt::format(R"(--archive-async --process-max={} --archive-get-queue-max=512MB )"
+                              R"(--archive-timeout=600 --spool-path="$PWD{}" )",
+                              ports::local::kWalProcesses, kFetchedWal));
   const auto word = [](const std::string& value) { return ports::quote(std::array{value}); };
   render::TemplateData data;
-  data.set("aside", data_ != context_.cluster.postgresql.data_directory);
+  data.set("aside", !is_in_place());
   data.set("mark", word(kWalCheckMark));
   data.set("new_tablespace", word(kNewTablespace));
   data.set("pg_waldump", word(context_.layout.postgresql_bin + "/pg_waldump"));
@@ -113,21 +138,34 @@ model::Result<void> PrivateServer::order(std::vector<std::string> words,
                                          const ports::Deadline& deadline) const {
   ports::Command command{.argv = {context_.layout.postgresql_bin + "/pg_ctl", "--pgdata=" + home_,
                                   "--log=" + home_ + kLog, "--wait"}};
-  const auto seconds =
-      std::chrono::duration_cast<std::chrono::seconds>(ports::in_real_time(deadline.remaining()))
-          .count();
-  command.argv.push_back("--timeout=" + std::to_string(seconds));
+  command.argv.emplace_back("--timeout=31536000");
   command.argv.insert(command.argv.end(), words.begin(), words.end());
   const ports::Target here{.node = context_.self.name};
-  return model::without_value(ports::run_checked(context_.shell, here, command, deadline));
+  const auto look = [&] { return ports::local::work_marks_of(postmaster()); };
+  const auto work =
+      words.back() == "stop" ? observe::ServerWork::shutdown : observe::ServerWork::recovery;
+  return model::without_value(ports::run_checked(
+      context_.shell, here, command, deadline.watching(observe::server_works(work, look))));
+}
+
+int PrivateServer::postmaster() const {
+  return model::leading_number<int>(ports::read_file(data_ + kPidFile).value_or("")).value_or(0);
 }
 
 // After a reboot the PID in the file may belong to another process.
 bool PrivateServer::runs() const {
-  const std::string text = ports::read_file(data_ + kPidFile).value_or("");
   std::error_code failure;
-  return std::filesystem::equivalent("/proc/" + text.substr(0, text.find('\n')) + "/cwd", data_,
-                                     failure);
+  return std::filesystem::equivalent(fmt::format("/proc/{}/cwd", postmaster()), data_, failure);
+}
+
+bool PrivateServer::is_in_place() const {
+  return data_ == context_.cluster.postgresql.data_directory;
+}
+
+Context PrivateServer::while_at_work() const {
+  Context watched = context_;
+  watched.deadline = context_.deadline.watching(ports::local::family_works(postmaster()));
+  return watched;
 }
 
 std::string PrivateServer::log() const { return ports::read_file(home_ + kLog).value_or(""); }
@@ -152,14 +190,20 @@ model::Error PrivateServer::exit_reason() const {
           .hint = last.empty() ? "" : "the last transaction in the backups is from " + last};
 }
 
-model::Result<void> PrivateServer::start_and_replay() {
+model::Result<void> PrivateServer::start_and_replay(const decide::RestoreSource& source) {
   // An earlier run's log lines would be mistaken for this run's.
   if (auto done = ports::remove_tree(home_ + kLog); !done) return done;
   // An error in the configuration stops pg_ctl before there is a log.
   if (auto done = order({"start"}, context_.deadline); !done)
     return log().empty() ? done : std::unexpected(exit_reason());
   bool is_there = false;
+  WorkReport report(context_, Work::restore, "replaying the WAL after the backup");
+  const auto begin = source.backup.begin.bytes / source.segment_bytes * source.segment_bytes;
   const auto settled = [&] {
+    const auto name = ports::local::work_marks_of(postmaster()).replayed_file;
+    if (const auto file = model::parse_wal_name(name, source.segment_bytes))
+      report.tell(std::max(file->number * source.segment_bytes, begin) - begin,
+                  std::max(source.reach.end.bytes, begin) - begin);
     const auto rows = ports::query(context_.sql, login(), {.text = "SELECT pg_is_in_recovery()"},
                                    context_.deadline.within(kPrivateQueryTimeout));
     is_there = rows && rows->rows.front().front() == "f";
@@ -181,10 +225,10 @@ model::Result<void> PrivateServer::forget_target() const {
 }
 
 // New WAL may reach the backups between the two starts, with commits past the target.
-model::Result<void> PrivateServer::replay_to_the_end() {
+model::Result<void> PrivateServer::replay_to_the_end(const decide::RestoreSource& source) {
   const std::string before = last_commit_in(log());
   if (auto done = forget_target(); !done) return done;
-  if (auto done = start_and_replay(); !done) return done;
+  if (auto done = start_and_replay(source); !done) return done;
   const std::string after = last_commit_in(log());
   if (after.empty() || after == before) return {};
   return std::unexpected(
@@ -193,19 +237,23 @@ model::Result<void> PrivateServer::replay_to_the_end() {
                    .hint = "run it again"});
 }
 
-model::Result<std::string> PrivateServer::replay(bool has_all) {
+model::Result<std::string> PrivateServer::replay(const decide::RestoreSource& source,
+                                                 bool has_all) {
   if (auto done = ports::make_directories(home_); !done) return std::unexpected(done.error());
   if (auto done = write_configuration(); !done) return std::unexpected(done.error());
+  if (auto done = remove_fetched_wal(data_); !done) return std::unexpected(done.error());
   if (auto done = write_judge(); !done) return std::unexpected(done.error());
-  auto done = start_and_replay();
+  auto done = start_and_replay(source);
   if (!done && log().contains("recovery ended before configured recovery target") && has_all)
-    done = replay_to_the_end();
+    done = replay_to_the_end(source);
   if (done) done = ports::remove_tree(data_ + "/" + kWalCheckScript);
   if (done) done = ports::remove_tree(data_ + kUnfinishedWal);
   // Replay needed the network. From here on a trigger or an index could call a function that uses
   // it.
   if (done) done = stop(ports::StopMode::orderly, context_.deadline);
   if (done) done = start();
+  if (const auto gone = remove_fetched_wal(data_); !gone)
+    context_.log.warn("{}", to_string(gone.error()));
   if (!done) return std::unexpected(done.error());
   return last_commit_in(log());
 }

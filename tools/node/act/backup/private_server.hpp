@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "decide/backup/choice.hpp"
 #include "node/act/context.hpp"
 
 namespace pgmahout::act {
@@ -34,7 +35,10 @@ class PrivateServer {
   /// Starts the server and waits until it has reached its target and accepts writes. Returns the
   /// time of the last commit from its log, or "" if it replayed none. `has_all`: no WAL is missing,
   /// so WAL that ends before the target only means that nothing was committed later.
-  [[nodiscard]] model::Result<std::string> replay(bool has_all);
+  [[nodiscard]] model::Result<std::string> replay(const decide::RestoreSource& source,
+                                                  bool has_all);
+  /// A copy of the context whose limits begin anew while this server reads or writes.
+  [[nodiscard]] Context while_at_work() const;
   /// Starts the server again after replay().
   [[nodiscard]] model::Result<void> start();
 
@@ -50,12 +54,14 @@ class PrivateServer {
  private:
   [[nodiscard]] model::Result<void> write_configuration() const;
   [[nodiscard]] model::Result<void> write_judge() const;
-  [[nodiscard]] model::Result<void> replay_to_the_end();
+  [[nodiscard]] model::Result<void> replay_to_the_end(const decide::RestoreSource& source);
   [[nodiscard]] model::Result<void> order(std::vector<std::string> words,
                                           const ports::Deadline& deadline) const;
-  [[nodiscard]] model::Result<void> start_and_replay();
+  [[nodiscard]] model::Result<void> start_and_replay(const decide::RestoreSource& source);
   [[nodiscard]] model::Result<void> forget_target() const;
+  [[nodiscard]] int postmaster() const;  ///< as its file says
   [[nodiscard]] bool runs() const;
+  [[nodiscard]] bool is_in_place() const;
   [[nodiscard]] std::string log() const;
   [[nodiscard]] model::Error exit_reason() const;
 

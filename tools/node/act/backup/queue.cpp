@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "model/wal_file.hpp"
+#include "node/observe/sql_values.hpp"
+#include "settings/disk_limits.hpp"
 
 namespace pgmahout::act {
 
@@ -12,6 +14,7 @@ namespace {
 
 struct DirectoryUsage {
   double bytes = 0;
+  int files = 0;
   std::optional<std::int64_t> oldest;
 };
 
@@ -20,6 +23,7 @@ DirectoryUsage usage_of(const std::filesystem::path& directory) {
   for (const auto& name : archived_in(directory)) {
     struct stat file{};
     if (stat((directory / name).c_str(), &file) != 0) continue;
+    ++pile.files;
     pile.bytes += static_cast<double>(file.st_size);
     pile.oldest = std::min(pile.oldest.value_or(file.st_mtime), file.st_mtime);
   }
@@ -27,14 +31,15 @@ DirectoryUsage usage_of(const std::filesystem::path& directory) {
 }
 
 // Same rule as archive_wal: keep a tenth of the disk or 2 GiB free, whichever is less.
-double room_of_archive(const model::Postgresql& postgresql) {
+double room_of_archive(const model::Cluster& cluster) {
+  const auto& postgresql = cluster.postgresql;
   constexpr std::uintmax_t kStaysFree = std::uintmax_t{2} << 30U;
   std::error_code failure;
   const auto disk = std::filesystem::space(postgresql.archive_directory, failure);
   const double room = usage_of(postgresql.archive_directory).bytes +
                       static_cast<double>(disk.available) -
                       static_cast<double>(std::min(disk.capacity / 10, kStaysFree));
-  const auto most = model::wal_kilobytes(postgresql.archive_size);
+  const auto most = model::wal_kilobytes(settings::archive_limit(cluster));
   return most < 0 ? room : std::min(room, static_cast<double>(most) * 1024);
 }
 
@@ -55,6 +60,7 @@ std::vector<std::string> archived_in(const std::filesystem::path& directory) {
 }
 
 WalQueue measure_queue(const Context& context) {
+  constexpr std::int64_t kMinute = 60;
   constexpr double kYear = 365.0 * 24 * 60 * 60;
   const std::filesystem::path directory = waiting_directory(context);
   const DirectoryUsage waiting = usage_of(directory);
@@ -63,10 +69,27 @@ WalQueue measure_queue(const Context& context) {
                  .dropped = std::filesystem::exists(directory / kDroppedWal, failure)};
   const auto now = std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
   if (queue.bytes == 0 || !waiting.oldest || *waiting.oldest >= now) return queue;
-  const double left = std::max(0.0, room_of_archive(context.cluster.postgresql) - waiting.bytes);
+  const double room = room_of_archive(context.cluster);
+  if (now - *waiting.oldest > kMinute || (waiting.files > 1 && waiting.bytes > room / 4))
+    queue.long_since = waiting.oldest;
+  const double left = std::max(0.0, room - waiting.bytes);
   const double seconds = left / waiting.bytes * static_cast<double>(now - *waiting.oldest);
   if (seconds < kYear) queue.room_ends = now + static_cast<std::int64_t>(seconds);
   return queue;
+}
+
+std::optional<std::vector<std::string>> queued_at(const Context& context,
+                                                  const model::Node& primary) {
+  constexpr ports::Duration kQueueQueryTimeout{3000};
+  const auto rows = ports::query(
+      context.sql, superuser_at(context, primary),
+      {"SELECT name FROM (SELECT pg_ls_dir($1, true, false) UNION SELECT left(name, 24)"
+       "                    FROM pg_ls_archive_statusdir() WHERE name ~ '^.{24}[.]ready$') AS "
+       "queued (name)"
+       " WHERE length(name) = 24 AND NOT pg_is_in_recovery() ORDER BY name COLLATE \"C\"",
+       {waiting_directory(context)}},
+      context.deadline.within(kQueueQueryTimeout));
+  return rows ? std::optional(observe::first_column(*rows)) : std::nullopt;
 }
 
 }  // namespace pgmahout::act

@@ -17,15 +17,31 @@ namespace pgmahout::act {
 /// The system identifier of this node's data, which selects its backups. The server need not run.
 [[nodiscard]] model::Result<model::SystemIdentifier> data_identifier(const Context& context);
 
-/// Lists that cluster's backups, and the WAL gaps along a timeline. The default is the newest, but
-/// none above the cluster's `own`: a higher one was written by somebody else.
-[[nodiscard]] model::Result<model::BackupSurvey> survey(
-    const Context& context, ports::Backups& backups, const model::SystemIdentifier& cluster,
-    std::optional<model::Timeline> timeline = {}, std::optional<model::Timeline> own = {});
+struct SurveyOrder {
+  /// The default is the newest, but none above the cluster's `own`: a higher one was written by
+  /// somebody else.
+  std::optional<model::Timeline> timeline;
+  std::optional<model::Timeline> own;
+  /// A large archive is listed only from the backup that a restore to this target begins with.
+  model::RestoreTarget target;
+  /// Or only from here, if an earlier survey has seen that timeline whole up to there.
+  std::optional<model::WalPosition> checked;
+};
 
-/// survey() for this node's cluster. Records the result for the status.
+/// Lists that cluster's backups, and the WAL gaps along a timeline.
+[[nodiscard]] model::Result<model::BackupSurvey> survey(const Context& context,
+                                                        ports::Backups& backups,
+                                                        const model::SystemIdentifier& cluster,
+                                                        const SurveyOrder& order = {});
+
+/// survey() for this node's cluster, with the last gap that earlier ones have found. Records the
+/// result for the status.
 [[nodiscard]] model::Result<model::BackupSurvey> survey_own(const Context& context,
                                                             ports::Backups& backups);
+
+/// Only the backups, which needs no list of WAL.
+[[nodiscard]] model::Result<model::StoredBackups> list_own(const Context& context,
+                                                           ports::Backups& backups);
 
 /// The timeline of that node's server, if it is the primary or streams.
 [[nodiscard]] std::optional<model::Timeline> running_timeline(const Context& context,

@@ -16,6 +16,7 @@
 #include "node/act/backup/private_server.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/long_work.hpp"
 #include "ports/clock.hpp"
 
 namespace pgmahout::act {
@@ -32,11 +33,6 @@ std::int64_t seconds_now(const Context& context) {
   return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
 }
 
-model::Result<void> run_here(const Context& context, std::vector<std::string> argv) {
-  const ports::Command command{.argv = std::move(argv)};
-  return model::without_value(run_program(context, command));
-}
-
 // On some systems the amcheck extension is in a separate package.
 bool can_check_tables(const Context& context, const Aside& aside) {
   if (context.cluster.postgresql.version.major_number < kFirstWithAmcheck) return false;
@@ -50,12 +46,14 @@ bool can_check_tables(const Context& context, const Aside& aside) {
 // Checks every table and index, then the page checksums, which needs the server stopped.
 model::Result<void> check_all(const Context& context, const Aside& aside) {
   const std::string& programs = context.layout.postgresql_bin;
-  if (can_check_tables(context, aside)) {
-    const auto check =
-        client_of(context, aside, {programs + "/pg_amcheck", "--all", "--install-missing"});
-    if (const auto done = run_program(context, check); !done) return std::unexpected(done.error());
-  }
   PrivateServer server(context, aside.directory);
+  if (can_check_tables(context, aside)) {
+    const auto check = client_of(context, aside,
+                                 {programs + "/pg_amcheck", "--all", "--install-missing",
+                                  fmt::format("--jobs={}", context.cluster.backup.processes)});
+    if (const auto done = run_program(server.while_at_work(), check); !done)
+      return std::unexpected(done.error());
+  }
   if (auto done =
           server.stop(ports::StopMode::orderly, context.deadline.within(kTestServerStopTimeout));
       !done)
@@ -63,7 +61,8 @@ model::Result<void> check_all(const Context& context, const Aside& aside) {
   const auto control = context.server.control_data(context.deadline);
   if (!control) return std::unexpected(control.error());
   if (!control->checksums) return {};
-  return run_here(context, {programs + "/pg_checksums", "--check", "--pgdata=" + server.data()});
+  return model::without_value(run_long_program(
+      context, {.argv = {programs + "/pg_checksums", "--check", "--pgdata=" + server.data()}}));
 }
 
 model::Result<void> try_some_moment(const Context& context, ports::Backups& backups,

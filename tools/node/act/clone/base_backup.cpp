@@ -28,11 +28,8 @@ bool read_number(std::string_view& rest, std::uint64_t& number) {
 }  // namespace
 
 std::vector<std::string> base_backup_argv(const Context& context, const BaseBackup& backup) {
-  // The local disk may stall for longer than wal_sender_timeout. A dead host still ends the
-  // connection.
-  const std::string patiently = " options='-c wal_sender_timeout=0'";
   std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_basebackup",
-                                "--dbname=" + primary_conninfo(context, backup.primary) + patiently,
+                                "--dbname=" + conninfo_for_long_work(context, backup.primary),
                                 "--pgdata=" + backup.directory, "--wal-method=stream",
                                 "--slot=" + context.self.slot_name, "--checkpoint=fast",
                                 "--no-password", "--progress",
@@ -72,6 +69,7 @@ model::Result<std::uint64_t> run_base_backup(const Context& context, const BaseB
     }
   };
   const ports::Target here{.node = context.self.name};
+  // Only its data count as progress: its WAL would go on arriving while they hang.
   auto result = context.shell.run(here, command, context.deadline);
   if (result) result->errors = words;
   const auto done = ports::expect_success(std::move(result), here, command);

@@ -64,7 +64,7 @@ model::Result<decide::CloneFacts> gather_facts(const Context& context, const Req
 }
 
 model::Result<void> start_and_watch(const Context& context, const Request& request) {
-  auto done = context.server.start(context.deadline);
+  auto done = start_standby_of(context, request.primary);
   if (done) done = wait_until_streaming(context, context.self, request.primary);
   if (done) return done;
   if (done.error().kind == model::ErrorKind::failed)
@@ -72,17 +72,17 @@ model::Result<void> start_and_watch(const Context& context, const Request& reque
   return done;
 }
 
-// Nothing shows that such data hold no commit that the primary lacks, so only a person removes
-// them.
-model::Result<void> set_aside_if_in_doubt(const Context& context, const Request& request,
-                                          const Workplace& workplace) {
+// Data in doubt are set aside. Nothing shows that they hold no commit that the primary lacks, so
+// only a person removes them.
+model::Result<void> make_way(const Context& context, const Request& request,
+                             const Workplace& workplace) {
   const auto seen = observe::inspect_directory(context.shell, workplace.data(),
                                                context.layout.postgresql_bin, context.deadline);
   if (!seen) return std::unexpected(seen.error());
   const bool is_in_doubt =
       seen->content == observe::DirectoryContent::unreadable ||
       (seen->content == observe::DirectoryContent::cluster && request.keeps_old);
-  if (!is_in_doubt) return {};
+  if (!is_in_doubt) return request.discard_first ? workplace.discard() : model::Result<void>{};
   const auto kept = workplace.set_aside(ports::timestamp(context.deadline.clock()));
   if (!kept) return std::unexpected(kept.error());
   context.log.warn("the old data directory is kept as {}", *kept);
@@ -95,16 +95,18 @@ model::Result<std::uint64_t> stop_and_copy(const Context& context, const Request
                                            const Workplace& workplace, const UndoList& earlier) {
   constexpr ports::Duration kShutdownTimeout{20000};
   const auto stop = [&](ports::StopMode mode) {
-    return context.server.stop(mode, context.deadline.within(kShutdownTimeout));
+    const Context bounded = within(context, kShutdownTimeout);
+    return mode == ports::StopMode::orderly ? stop_server(bounded)
+                                            : bounded.server.stop(mode, bounded.deadline);
   };
   // A server that needs a new copy may not shut down either.
   auto stopped = stop(ports::StopMode::orderly);
   if (!stopped && context.server.postmaster() && stop(ports::StopMode::immediate))
     stopped = stop(ports::StopMode::orderly);
-  if (stopped) stopped = set_aside_if_in_doubt(context, request, workplace);
+  if (stopped) stopped = make_way(context, request, workplace);
   if (!stopped) return std::unexpected(stopped.error());
   auto copied = copy_from(context, request, workplace, earlier);
-  if (copied) return copied;
+  if (copied || request.discard_first) return copied;
   const Context fresh = uninterrupted(context, ports::Duration{30000});
   if (auto done = fresh.server.start(fresh.deadline); !done)
     context.log.warn("the old standby does not start again: {}", to_string(done.error()));
@@ -120,7 +122,7 @@ model::Result<std::uint64_t> copy(const Context& context, const Request& request
     return stop_and_copy(context, request, workplace, *earlier);
   if (auto done = context.server.keep_down(context.deadline); !done)
     return std::unexpected(done.error());
-  if (auto done = set_aside_if_in_doubt(context, request, workplace); !done)
+  if (auto done = make_way(context, request, workplace); !done)
     return std::unexpected(done.error());
   return copy_from(context, request, workplace, *earlier);
 }

@@ -13,11 +13,13 @@ namespace pgmahout::act::clone {
 /// The options of a clone. Everything else comes from the configuration.
 struct Request {
   const model::Node& primary;
-  bool replace = false;       ///< a data directory of the same cluster may be thrown away
-  bool start = false;         ///< start PostgreSQL and wait until it streams
-  std::string max_rate;       ///< for pg_basebackup, e.g. "10M"; empty: unlimited
-  bool from_backups = false;  ///< copy from the backups, to spare the primary
-  bool keeps_old = false;     ///< set the old data directory aside, even if it can be read
+  bool replace = false;        ///< a data directory of the same cluster may be thrown away
+  bool start = false;          ///< start PostgreSQL and wait until it streams
+  std::string max_rate;        ///< for pg_basebackup, e.g. "10M"; empty: unlimited
+  bool from_backups = false;   ///< copy from the backups, to spare the primary
+  bool keeps_old = false;      ///< set the old data directory aside, even if it can be read
+  bool discard_first = false;  ///< delete the old data before the copy, unless they are in doubt
+  bool spares_link = false;    ///< choose max_rate so that commits keep their share of the link
   OnProgress on_progress;
 };
 

@@ -3,7 +3,10 @@
 #include <filesystem>
 
 #include "node/act/clone/from_backups.hpp"
+#include "node/act/clone/link_share.hpp"
 #include "node/act/clone/tablespaces.hpp"
+#include "node/act/long_work.hpp"
+#include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/slots.hpp"
 #include "node/act/replication/standby_files.hpp"
@@ -14,17 +17,8 @@ namespace {
 
 constexpr ports::Duration kUndoCopyTimeout{10000};
 
-model::Result<TablespaceMap> find_room(const Context& context, const Request& request,
-                                       const Workplace& workplace) {
-  const auto tablespaces = ask_tablespaces(context, superuser_at(context, request.primary));
-  if (!tablespaces) return std::unexpected(tablespaces.error());
-  auto map = map_tablespaces(*tablespaces);
-  if (!map) return map;
-  const std::filesystem::path data(workplace.data());
-  if (auto done = check_space(*tablespaces, *map, data.parent_path().string()); !done)
-    return std::unexpected(done.error());
-  return map;
-}
+// A smaller copy is over before its speed matters.
+constexpr std::uint64_t kLargeCopy = std::uint64_t{128} << 20U;
 
 // Drops a slot that an interrupted run left on another primary.
 void forget_elsewhere(const Context& context, const Request& request, const UndoList& earlier) {
@@ -56,10 +50,25 @@ model::Result<void> claim_slot(const Context& context, const Request& request,
   return {};
 }
 
+// The checkpoint comes first, because pg_basebackup tells of no progress during its own.
+model::Result<std::uint64_t> fill(const Context& context, const BaseBackup& backup,
+                                  const Request& request) {
+  if (!request.from_backups)
+    if (auto done = checkpoint(context, backup.primary); !done)
+      return std::unexpected(done.error());
+  const Context bounded = within(context, kLongestStandstill);
+  WorkReport report(bounded, Work::copy,
+                    "copying " + (request.from_backups ? "the last backup" : backup.primary.name));
+  return (request.from_backups ? copy_from_backups : run_base_backup)(
+      bounded, backup, [&](const Progress& progress) {
+        report.tell(progress.bytes, progress.total);
+        request.on_progress(progress);
+      });
+}
+
 model::Result<std::uint64_t> fill_and_swap(const Context& context, const BaseBackup& backup,
                                            const Workplace& workplace, const Request& request) {
-  const auto fill = request.from_backups ? copy_from_backups : run_base_backup;
-  auto copied = fill(context, backup, request.on_progress);
+  auto copied = fill(context, backup, request);
   if (!copied) return copied;
   const StandbyState state{.primary_conninfo = primary_conninfo(context, backup.primary),
                            .primary_slot_name = context.self.slot_name};
@@ -94,14 +103,18 @@ model::Result<void> undo(const Context& context, const Workplace& workplace,
 
 model::Result<std::uint64_t> claim_and_copy(const Context& context, const Request& request,
                                             const Workplace& workplace, UndoList& undo_list) {
-  auto map = find_room(context, request, workplace);
+  const auto tablespaces = ask_tablespaces(context, superuser_at(context, request.primary));
+  if (!tablespaces) return std::unexpected(tablespaces.error());
+  auto map = find_room(*tablespaces, workplace.data());
   if (!map) return std::unexpected(map.error());
   for (const auto& [from, to] : *map) undo_list.tablespaces.push_back(to);
+  const bool is_paced = request.spares_link && total_bytes(*tablespaces) >= kLargeCopy;
+  const auto max_rate = is_paced ? rate_beside_commits(context, request.primary) : request.max_rate;
   if (auto done = claim_slot(context, request, workplace, undo_list); !done)
     return std::unexpected(done.error());
   const BaseBackup backup{.primary = request.primary,
                           .directory = workplace.copy(),
-                          .max_rate = request.max_rate,
+                          .max_rate = max_rate,
                           .tablespaces = std::move(*map)};
   return fill_and_swap(context, backup, workplace, request);
 }

@@ -71,20 +71,19 @@ model::Result<std::uint64_t> copy_from_backups(const Context& context, const Bas
   if (!original) return std::unexpected(original.error());
   auto backups = backups_of(context);
   const auto& cluster = original->state.system_identifier;
-  const auto there = survey(context, backups, cluster, original->state.timeline);
+  const auto there = survey(context, backups, cluster, {.timeline = original->state.timeline});
   if (!there) return std::unexpected(there.error());
   const auto source = decide::choose_source(*there, {});
   if (!source) return std::unexpected(source.error());
   const auto& backup = source->backup;
-  const auto report_percent = [&](int percent) {
-    on_progress(
-        {.bytes = backup.bytes / 100 * static_cast<std::uint64_t>(percent), .total = backup.bytes});
+  const auto report = [&](const ports::BackupProgress& progress) {
+    on_progress({.bytes = progress.bytes, .total = backup.bytes});
   };
   auto done = backups.restore(cluster,
                               {.directory = copy.directory,
                                .tablespaces_of_standby = original->tablespaces,
                                .backup = backup.label,
-                               .on_progress = report_percent},
+                               .on_progress = report},
                               context.deadline);
   if (done) done = bring_up_to_date(context, backups, copy, *original, backup);
   if (done) return backup.bytes;

@@ -131,9 +131,24 @@ model::Result<void> check_space(const std::vector<Tablespace>& tablespaces,
         .what = fmt::format("the copy needs {} MiB on the filesystem of {}, and {} MiB are free",
                             demand.bytes >> 20U, demand.path.string(), space.available >> 20U),
         .hint = "the old data directory is kept until the copy is complete; free some space, or "
-                "remove it by hand first if you do not need it"});
+                "give it up: pgmahout clone, with --replace --discard-first"});
   }
   return {};
+}
+
+model::Result<TablespaceMap> find_room(const std::vector<Tablespace>& tablespaces,
+                                       const std::string& data_directory) {
+  auto map = map_tablespaces(tablespaces);
+  if (!map) return map;
+  if (auto done = check_space(tablespaces, *map, fs::path(data_directory).parent_path()); !done)
+    return std::unexpected(done.error());
+  return map;
+}
+
+std::uint64_t total_bytes(const std::vector<Tablespace>& tablespaces) {
+  std::uint64_t bytes = 0;
+  for (const auto& each : tablespaces) bytes += each.bytes;
+  return bytes;
 }
 
 }  // namespace pgmahout::act::clone

@@ -45,4 +45,10 @@ struct Tablespace {
                                               const TablespaceMap& map,
                                               const std::string& data_parent);
 
+/// map_tablespaces() and check_space() for a copy beside that data directory.
+[[nodiscard]] model::Result<TablespaceMap> find_room(const std::vector<Tablespace>& tablespaces,
+                                                     const std::string& data_directory);
+
+[[nodiscard]] std::uint64_t total_bytes(const std::vector<Tablespace>& tablespaces);
+
 }  // namespace pgmahout::act::clone

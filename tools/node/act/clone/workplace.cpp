@@ -123,6 +123,14 @@ model::Result<std::string> Workplace::set_aside(const std::string& moment) const
   return kept;
 }
 
+// Under the name of an unfinished copy, the next run removes what an interruption leaves.
+model::Result<void> Workplace::discard() const {
+  if (!holds_something(data_)) return {};
+  auto done = model::without_value(ports::exchange(data_, copy_, aside_));
+  if (done) done = ports::make_directories(data_);
+  return done ? remove_cluster(copy_) : done;
+}
+
 std::vector<std::string> Workplace::kept_directories() const {
   std::vector<std::string> kept;
   std::error_code failure;

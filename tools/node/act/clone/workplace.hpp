@@ -45,6 +45,8 @@ class Workplace {
   /// Renames the data directory for good, and leaves an empty one. Returns the new path.
   [[nodiscard]] model::Result<std::string> set_aside(const std::string& moment) const;
 
+  /// Deletes the data and their tablespaces, and leaves an empty directory.
+  [[nodiscard]] model::Result<void> discard() const;
   /// The directories that set_aside() has left.
   [[nodiscard]] std::vector<std::string> kept_directories() const;
 

@@ -11,6 +11,7 @@
 #include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/replication/slots.hpp"
@@ -172,12 +173,13 @@ class Lead {
     on_step_("starting with the restored data");
     may_run_ = true;
     if (auto done = unfence(context_); !done) return done;
-    const auto deadline = context_.deadline.within(kStartTimeout);
+    const Context bounded = within(context_, kStartTimeout);
+    const auto& deadline = bounded.deadline;
     model::Result<void> started;
     std::optional<model::Result<void>> promoted;
     std::atomic<bool> has_ended = false;
     const auto start = [&] {
-      started = context_.server.start(deadline);
+      started = start_server(bounded);
       has_ended = true;
     };
     const auto promote_early = [&] {

@@ -111,13 +111,12 @@ model::Result<std::string> replay(const Context& context, const RestoreSource& s
     if (auto done = ports::write_file(file, "# left behind\n"); !done)
       return std::unexpected(done.error());
   PrivateServer server(context, home(context), data);
-  auto last_commit = server.replay(order.has_all_wal() && source.has_all_since &&
-                                   order.target.by == model::RestoreTarget::By::time);
+  auto last_commit = server.replay(source, order.has_all_wal() && source.has_all_since &&
+                                               order.target.by == model::RestoreTarget::By::time);
   if (last_commit)
     if (auto done = bring_to_today(context, server, order); !done)
       last_commit = std::unexpected(done.error());
-  ports::SystemClock clock;
-  const auto stopped = server.stop(ports::StopMode::orderly, ports::Deadline(clock, kHoldTimeout));
+  const auto stopped = server.stop(ports::StopMode::orderly, context.deadline.apart(kHoldTimeout));
   if (!last_commit) return last_commit;
   if (!stopped) return std::unexpected(stopped.error());
   for (const auto& file : taken)

@@ -12,7 +12,7 @@ namespace {
 model::Result<model::BackupSurvey> survey_for(const Context& context, ports::Backups& backups,
                                               const Order& order) {
   const auto own = order.is_own() ? std::optional(order.replaced->position.timeline) : std::nullopt;
-  return survey(context, backups, order.cluster, order.timeline, own);
+  return survey(context, backups, order.cluster, {order.timeline, own, order.target});
 }
 
 // pg_waldump ends with an error at the end of the WAL.
@@ -55,7 +55,7 @@ model::Result<decide::RestoreSource> plan(const Context& context, ports::Backups
 std::string obstacle_to_undo(const Context& context, ports::Backups& own, const Order& order) {
   if (!order.replaced) return "";
   const auto& [cluster, end] = *order.replaced;
-  const auto there = survey(context, own, cluster, {}, end.timeline);
+  const auto there = survey(context, own, cluster, {.own = end.timeline});
   if (!there) return there.error().what;
   return decide::obstacle_to_undo(*there,
                                   order.primary == nullptr ? std::optional(end) : std::nullopt);
@@ -82,6 +82,7 @@ model::Result<model::Lsn> find_mark(const Context& context, ports::Backups& own,
       return std::unexpected(gone.error());
     if (!found) return std::unexpected(found.error());
     if (*found) return **found;
+    context.deadline.note_progress();
   }
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                       .what = "no node knows a restore point \"" +

@@ -75,8 +75,8 @@ class FailoverRun {
 
   [[nodiscard]] const model::Node& node(int id) const { return context_.cluster.at(id); }
   [[nodiscard]] std::set<int> silent_hosts() const;
-  void write_record(const decide::Election& election, int winner) const;
-  [[nodiscard]] FailoverRecord record(const decide::Election& election, int winner) const;
+  void write_record(const decide::Election& election) const;
+  [[nodiscard]] FailoverRecord draft_record(const decide::Election& election) const;
 
   const Context& context_;
   const decide::PgpoolCall& call_;
@@ -94,6 +94,7 @@ class FailoverRun {
   bool secured_ = false;  ///< at least some standbys may be frozen
   int winner_ = -1;
   model::Timeline claim_;  ///< that the winner will begin
+  FailoverRecord draft_;   ///< as far as it is known before the promotion
 };
 
 FailoverRun::FailoverRun(const Context& context, const decide::PgpoolCall& call,
@@ -266,7 +267,8 @@ decide::Election FailoverRun::elect(const model::Observation& frozen) const {
                         .lost_id = call_.node_id,
                         .proposed_id = call_.new_main_id,
                         .replication = context_.cluster.replication,
-                        .old_primary_end = old_primary_.end()});
+                        .old_primary_end = old_primary_.end(),
+                        .is_wish = call_.is_wish});
 }
 
 // The agents of stopped nodes are asked only where the election has no proof.
@@ -332,9 +334,10 @@ model::Result<void> FailoverRun::elect_and_promote() {
     }
     claim_ = {frozen.at(winner_).server->timeline.number + 1};
     new_history_.reset();
+    draft_ = draft_record(election);
     context_.log.info("node={} is elected: {}", node(winner_).name, election.reason);
     const auto done = carry_out(plan::promote(winner_, call_.node_id, frozen));
-    if (done) write_record(election, winner_);
+    if (done) write_record(election);
     if (done || done.error().kind == model::ErrorKind::incomplete) return done;
     context_.log.error("node={} not promoted: {}", node(winner_).name, to_string(done.error()));
     drop(done.error());
@@ -364,23 +367,23 @@ model::Error FailoverRun::refusal(const std::string& reason) const {
           .hint = std::move(hint)};
 }
 
-FailoverRecord FailoverRun::record(const decide::Election& election, int winner) const {
+FailoverRecord FailoverRun::draft_record(const decide::Election& election) const {
   return {.from = node(call_.node_id).name,
-          .to = node(winner).name,
+          .to = node(winner_).name,
           .why = decision_.old_primary_answers ? ordered_change(node(call_.node_id).name)
                                                : decision_.reason,
-          .verdict = election.has_all_wal
-                         ? election.verdict
-                         : for_all_commits(context_, node(winner), election.verdict),
-          .history = new_history_,
+          .verdict = election.verdict,
           .heard = old_primary_.last_heard(),
           .began = began_,
           .ended = context_.deadline.clock().now()};
 }
 
-void FailoverRun::write_record(const decide::Election& election, int winner) const {
-  const auto made = record(election, winner);
-  context_.log.info("node={} is primary now; lost: {} ({})", node(winner).name,
+void FailoverRun::write_record(const decide::Election& election) const {
+  auto made = draft_;
+  if (!election.has_all_wal) made.verdict = for_all_commits(context_, node(winner_), made.verdict);
+  made.history = new_history_;
+  made.ended = context_.deadline.clock().now();
+  context_.log.info("node={} is primary now; lost: {} ({})", made.to,
                     model::name_of(made.verdict.loss), made.verdict.reason);
   journal_.note(to_json(made));
 }
@@ -433,7 +436,7 @@ model::Result<void> FailoverRun::perform(const plan::Step& step) {
     case plan::StepKind::synchronous:
       return set_synchronous_names(context_, *standbys_.session(step.node), node(step.node));
     case plan::StepKind::promote:
-      return standbys_.promote_winner(step.node, claim_);
+      return standbys_.promote_winner(step.node, claim_, to_json(draft_));
     case plan::StepKind::repoint:
       return standbys_.follow_winner(step.node, winner_);
     case plan::StepKind::settle:
@@ -453,7 +456,8 @@ model::Result<void> run_manual_failover(const Context& context, const ManualFail
   const decide::PgpoolCall call{.node_id = wanted.lost.id,
                                 .host = wanted.lost.address,
                                 .new_main_id = wanted.to == nullptr ? -1 : wanted.to->id,
-                                .old_primary_id = wanted.lost.id};
+                                .old_primary_id = wanted.lost.id,
+                                .is_wish = true};
   if (!wanted.allow_data_loss) return failover(context, call);
   model::Cluster relaxed = context.cluster;
   relaxed.replication.durability = model::Durability::preferred;

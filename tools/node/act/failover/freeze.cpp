@@ -8,11 +8,15 @@ namespace pgmahout::act {
 namespace {
 
 // A receiver reports the end of its WAL. A standby that restarted without a primary has no such
-// report, so its replay must reach the end first.
+// report, so its replay must reach the end first. Only its wait for more WAL shows that: it also
+// stands still for a disk, a reader or its restore_command.
 constexpr const char* kAsk =
     "SELECT (SELECT count(*) FROM pg_stat_wal_receiver) = 0,"
     "       coalesce(pg_last_wal_receive_lsn() >= pg_last_wal_replay_lsn(), false),"
-    "       pg_last_wal_replay_lsn()";
+    "       pg_last_wal_replay_lsn(),"
+    "       NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup' AND wait_event"
+    "                   IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream', "
+    "'RecoveryWalAll'))";
 
 // A promotion waits for the worker that copies logical slots, which may wait for the lost primary.
 constexpr const char* kResumeAlone =
@@ -23,6 +27,7 @@ struct ReplayProgress {
   bool cut_off = false;
   bool knows_its_end = false;
   std::string replayed;
+  bool is_at_work = false;
 };
 
 ReplayProgress ask(ports::SqlSession& standby, const ports::Deadline& deadline) {
@@ -31,17 +36,22 @@ ReplayProgress ask(ports::SqlSession& standby, const ports::Deadline& deadline) 
   const auto& row = rows->rows.front();
   return {.cut_off = row.at(0) == "t",
           .knows_its_end = row.at(1) == "t",
-          .replayed = row.at(2).value_or("")};
+          .replayed = row.at(2).value_or(""),
+          .is_at_work = row.at(3) == "t"};
 }
 
-bool stands_still(ports::SqlSession& standby, const ports::Deadline& deadline) {
+enum class Frozen : std::uint8_t { not_cut_off, replaying, yes };
+
+Frozen how_frozen(ports::SqlSession& standby, const ports::Deadline& deadline) {
   constexpr ports::Duration kQuiet{250};
   const auto before = ask(standby, deadline);
-  if (!before.cut_off) return false;
-  if (before.knows_its_end) return true;
+  if (!before.cut_off) return Frozen::not_cut_off;
+  if (before.knows_its_end) return Frozen::yes;
   deadline.sleep(kQuiet);
   const auto after = ask(standby, deadline);
-  return after.cut_off && after.replayed == before.replayed;
+  if (!after.cut_off) return Frozen::replaying;
+  if (after.replayed != before.replayed) deadline.note_progress();
+  return after.replayed == before.replayed && !after.is_at_work ? Frozen::yes : Frozen::replaying;
 }
 
 // Before PostgreSQL 17, ALTER SYSTEM accepts a custom parameter only from a session that has set
@@ -69,11 +79,19 @@ model::Result<void> freeze(ports::SqlSession& standby, const std::string& follow
         error.kind = model::ErrorKind::refused;
       return std::unexpected(error);
     }
-  if (ports::wait_until([&] { return stands_still(standby, deadline); }, deadline,
-                        ports::Duration{10}))
-    return {};
-  return std::unexpected(model::Error{.kind = model::ErrorKind::no_answer,
-                                      .what = "it still receives or replays WAL"});
+  bool has_replayed = false;
+  const auto is_frozen = [&] {
+    const auto frozen = how_frozen(standby, deadline);
+    has_replayed = has_replayed || frozen == Frozen::replaying;
+    return frozen == Frozen::yes;
+  };
+  if (ports::wait_until(is_frozen, deadline, ports::Duration{10})) return {};
+  // The election sees a receiver by itself, but would take the replay's position for the end.
+  if (has_replayed)
+    return std::unexpected(
+        model::Error{.what = "it has not replayed to the end of its WAL, so that end is unknown"});
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::no_answer, .what = "it still receives WAL"});
 }
 
 }  // namespace pgmahout::act

@@ -88,18 +88,19 @@ model::Result<void> LockedStandbys::repoint_locked(const Context& context, int i
       model::Error{.what = "this failover holds no lock on it", .node = node(id).name});
 }
 
-model::Result<void> LockedStandbys::promote_winner(int id, model::Timeline claim) {
+model::Result<void> LockedStandbys::promote_winner(int id, model::Timeline claim,
+                                                   const nlohmann::json& record) {
   if (auto done = lock_.renew(id, dropped_, context_.deadline.within(kFreezeTimeout)); !done)
     return done;
   if (!decide::needs_claims(context_.cluster.confirmers_beside(lost_id_),
                             context_.cluster.replication))
-    return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(id); });
+    return promote(context_, *lock_.at(id), node(id), [&] { let_others_follow(id); }, &record);
   const auto claimed =
       lock_.claim(claim, node(id), dropped_, context_.deadline.within(kFreezeTimeout));
   if (!claimed) return claimed;
   // They must follow the claimant by then, or its gate could not let it finish the job.
   let_others_follow(id);
-  return promote(context_, *lock_.at(id), node(id), [] {});
+  return promote(context_, *lock_.at(id), node(id), [] {}, &record);
 }
 
 // Commits wait until a standby follows, which takes longer than the promotion. So both run at once.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <set>
 
 #include "model/node_state.hpp"
@@ -31,8 +32,10 @@ class LockedStandbys {
   void note_freeze(int id, const model::Result<void>& result);
   [[nodiscard]] model::Result<void> unfreeze(int id) const;
 
-  /// Promotes that standby to the timeline `claim`, and lets the others follow it.
-  [[nodiscard]] model::Result<void> promote_winner(int id, model::Timeline claim);
+  /// Promotes that standby to the timeline `claim`, and lets the others follow it. The standby
+  /// keeps `record`, in case this failover ends before the promotion does.
+  [[nodiscard]] model::Result<void> promote_winner(int id, model::Timeline claim,
+                                                   const nlohmann::json& record);
   [[nodiscard]] model::Result<void> follow_winner(int id, int winner) const;
   /// Leaves that standby out of the next election, and freezes the winner's followers for it.
   void drop(int id);

@@ -11,6 +11,7 @@
 #include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/records/arm_primary.hpp"
@@ -23,8 +24,8 @@ using decide::CrashAction;
 
 constexpr const char* kReplayRecord = "replay.json";
 constexpr ports::Duration kUptimeQueryTimeout{2000};
-// Measured on two slow cores. A machine records its own speed after its first crash.
-constexpr std::uint64_t kUsualBytesPerMs = 64'000;
+// A machine records its own speed after its first crash.
+constexpr std::uint64_t kUsualBytesPerMs = model::kUsualReplayBytesPerSecond / 1000;
 // Less WAL is replayed within the normal startup time, and says nothing about speed.
 constexpr std::uint64_t kMinMeasuredBytes = 64U << 20U;
 
@@ -208,7 +209,9 @@ void CrashWatch::act_on(const decide::CrashDecision& decision, bool may_be_quick
 
 void CrashWatch::start(bool may_be_quicker_elsewhere) {
   const auto patience = may_be_quicker_elsewhere ? kQuickRecoveryTimeout : kRecoveryTimeout;
-  const auto done = context_.server.start(context_.deadline.within(patience));
+  const Context bounded = within(context_, patience);
+  const auto done =
+      may_be_quicker_elsewhere ? bounded.server.start(bounded.deadline) : start_server(bounded);
   const bool runs = context_.server.postmaster().has_value();
   const Journal journal(context_, "guard");
   if (done && runs) {

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "node/act/failover/promote.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/guard/standby_limits.hpp"
 #include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/replication/slots.hpp"
@@ -88,6 +90,8 @@ std::string UnheardNodeTracker::poll(const model::Observation& seen, int self,
 }
 
 void NodeRoleRepair::poll() {
+  if (const auto done = finish_promotion(within(context_, kSettingsTimeout)); !done)
+    context_.log.warn("its promotion is not recorded yet: {}", to_string(done.error()));
   if (poller_.is_resting()) return;
   auto decision = decide_now();
   // The answers of one round can be seconds apart. Ask again before fencing, or the real primary,
@@ -249,8 +253,8 @@ void NodeRoleRepair::restart(const std::string& reason) {
   const Journal journal(context_, "guard");
   journal.note({{"restarted", reason}});
   const Context bounded = within(context_, kRepairRestartTimeout);
-  auto done = bounded.server.stop(ports::StopMode::orderly, bounded.deadline);
-  if (done) done = bounded.server.start(bounded.deadline);
+  auto done = stop_server(bounded);
+  if (done) done = start_server(bounded);
   const auto pause = restart_.failed(now());
   if (!done)
     context_.log.error("the server did not start, retrying in {} ms: {}", pause.count(),

@@ -214,9 +214,10 @@ void ServerWatch::record_answer(const Context& bounded, const Answer& answer) {
     is_accepted_ = false;
     primary_.reset();
     note_heard(state);
+    replay_speed_.poll(context_, state);
     return last_observation_.set(
         {.postmaster = postmaster_,
-         .behind = static_cast<std::int64_t>(state.position().lsn.bytes - state.replay.bytes),
+         .behind = static_cast<std::int64_t>(state.backlog()),
          .without_primary_ms = (context_.deadline.clock().uptime() - heard_).count(),
          .when = answered_,
          .is_cut_off = !state.receiving || state.sender_host != state.follows_host});

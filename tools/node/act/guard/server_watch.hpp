@@ -7,6 +7,7 @@
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
 #include "node/act/records/last_observation.hpp"
+#include "node/act/records/replay_speed.hpp"
 #include "node/act/stopwatch.hpp"
 #include "node/decide/isolation.hpp"
 #include "node/ports/session_pool.hpp"
@@ -66,6 +67,7 @@ class ServerWatch {
   ports::TimePoint last_login_;
   decide::GuardLimits patience_;
   ports::Duration stop_bound_;
+  ReplaySpeed replay_speed_;
   ports::TimePoint answered_;
   ports::TimePoint safe_;
   bool was_primary_ = false;

@@ -18,6 +18,7 @@
 #include "node/act/troubles.hpp"
 #include "node/observe/lost_wal.hpp"
 #include "node/observe/server.hpp"
+#include "node/ports/local/proc_files.hpp"
 #include "settings/timers.hpp"
 
 namespace pgmahout::act {
@@ -44,12 +45,6 @@ constexpr const char* kReplayIsHeldUp = R"(
     SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
        AND (wait_event_type IN ('Lock', 'BufferPin') OR wait_event = 'RecoveryApplyDelay'
             OR wait_event LIKE 'RecoveryConflict%')))";
-
-// "startup recovering 000000010000000000000003", or "waiting for" that file.
-std::string wal_file_in(const std::string& title) {
-  const auto at = title.find(" 0000");
-  return at == std::string::npos ? "" : title.substr(at + 1, model::kWalNameLength);
-}
 
 std::string fault_in_words(const decide::StandbyQuestion& question) {
   switch (question.answer) {
@@ -164,7 +159,7 @@ ports::Duration StandbyLadder::measure_standstill(OwnAnswer answer, int primary)
   }
   if (answer == OwnAnswer::fails) return progress_.poll(std::to_string(postmaster_), now());
   const auto replayer = context_.server.replayer().value_or(ports::ServerProcess{});
-  newest_file_ = std::max(newest_file_, wal_file_in(replayer.title));
+  newest_file_ = std::max(newest_file_, ports::local::wal_file_in(replayer.title));
   const bool uses_disk =
       replayer.disk_bytes > std::exchange(disk_bytes_, replayer.disk_bytes) + kDiskWorkBytes;
   const bool disk_hangs = !trouble_since(context_, model::kDiskTrouble).empty();

@@ -43,7 +43,10 @@ model::Result<void> order_switchover(const Context& context, const model::Node& 
       return node.id != from.id && node.accepts_writes();
     });
   };
-  if (!ports::wait_until(is_replaced, context.deadline, kPatroniLeaderPoll))
+  const Context stopping = watching(context, from, observe::ServerWork::shutdown);
+  const Context replaying =
+      to == nullptr ? stopping : watching(stopping, *to, observe::ServerWork::recovery);
+  if (!ports::wait_until(is_replaced, replaying.deadline, kPatroniLeaderPoll))
     return std::unexpected(not_promoted_yet(answer));
   on_step(from.name + " has stepped down");
   return {};
@@ -58,7 +61,9 @@ const model::Node* candidate_for(const Context& context, const ManualFailover& w
   const auto best = std::ranges::max_element(nodes, {}, [&](const model::NodeState& node) {
     const auto position = node.server->position();
     return std::tuple(node.name == holder, position.timeline, position.lsn,
-                      wanted.to != nullptr && wanted.to->id == node.id, -node.id);
+                      wanted.to != nullptr && wanted.to->id == node.id,
+                      -static_cast<std::int64_t>(node.server->backlog() / model::kNotableBacklog),
+                      -node.id);
   });
   return best == nodes.end() ? nullptr : context.cluster.find(best->name);
 }
@@ -100,7 +105,8 @@ model::Result<ManualFailoverOutcome> order_failover(const Context& context,
     answer = patroni::ask_patroni(context, "POST", "/failover", {{"candidate", candidate->name}});
   if (is_declined(answer)) return std::unexpected(answer.error());
   const auto is_recorded = [&] { return last_change(context).value_or(before).at != before.at; };
-  if (!ports::wait_until(is_recorded, context.deadline, kPatroniLeaderPoll))
+  if (!ports::wait_until(is_recorded, watching(context, observe::ServerWork::recovery).deadline,
+                         kPatroniLeaderPoll))
     return std::unexpected(not_promoted_yet(answer));
   return ManualFailoverOutcome{candidate, last_change(context)};
 }

@@ -172,7 +172,7 @@ class PromotionGate {
     if (sounder.empty() || is_switchover_ || is_noted(context_, kGaveWayNote) ||
         !note_until_deadline(within(context_, kGaveWayLifetime), kGaveWayNote))
       return false;
-    record_.verdict.reason = sounder + " has as much WAL, and is in better order";
+    record_.verdict.reason = sounder + " has as much WAL, and would serve sooner";
     recommend(sounder);
     return true;
   }

@@ -190,7 +190,8 @@ model::Result<void> switch_over_and_detach(const Context& context, const model::
   const decide::PgpoolCall call{.node_id = from.id,
                                 .host = from.address,
                                 .new_main_id = to == nullptr ? -1 : to->id,
-                                .old_primary_id = from.id};
+                                .old_primary_id = from.id,
+                                .is_wish = true};
   if (auto done = failover(notifying, call); !done) return done;
   if (!is_detached && decide::present_primary(poll_servers(context), context.cluster.replication,
                                               from.id) != nullptr)

@@ -51,11 +51,9 @@ OldWal old_wal(const Context& context, ports::Backups& backups, const model::Nod
   constexpr std::uint64_t kAlwaysWorthIt = std::uint64_t{1} << 30U;
   auto most = std::numeric_limits<std::uint64_t>::max();
   if (context.cluster.rejoin == model::Rejoin::clone) {
-    most = 0;
     const auto tablespaces =
         clone::ask_tablespaces(within(context, kSizeQueryTimeout), superuser_at(context, primary));
-    for (const auto& each : tablespaces.value_or(std::vector<clone::Tablespace>{}))
-      most += each.bytes;
+    most = tablespaces ? clone::total_bytes(*tablespaces) : 0;
   }
   return {context,
           backups,

@@ -2,11 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <atomic>
+
 #include "model/stack.hpp"
 #include "node/act/clone/clone.hpp"
 #include "node/act/clone/workplace.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/discarded_timelines.hpp"
 #include "node/act/rejoin/diverged.hpp"
@@ -19,6 +22,7 @@
 #include "node/act/replication/slots.hpp"
 #include "node/act/replication/standby_files.hpp"
 #include "node/act/replication/streaming.hpp"
+#include "node/act/replication/wal_ahead.hpp"
 
 namespace pgmahout::act::rejoin {
 
@@ -29,7 +33,11 @@ using decide::RejoinAction;
 constexpr std::chrono::hours kLongest{24};
 constexpr ports::Duration kStopTimeout{60000};
 constexpr ports::Duration kStartTimeout{300000};
+constexpr ports::Duration kRewindEndPoll{20};
 constexpr const char* kCopiedNote = ".pgmahout-copied";
+// One mark for each copy since the node last streamed.
+constexpr const char* kCopiesNote = ".pgmahout-copies";
+constexpr std::size_t kMostCopies = 2;
 
 bool undoes_something(RejoinAction action) {
   return action == RejoinAction::trim || action == RejoinAction::rewind ||
@@ -64,6 +72,11 @@ nlohmann::json to_json(const Lost& lost, const Diverged& diverged) {
   if (lost.transactions) json["transactions"] = *lost.transactions;
   if (diverged.acknowledged > 0) json["acknowledged"] = diverged.acknowledged;
   return json;
+}
+
+void forget_copies(const Context& context) {
+  if (!context.server.note(kCopiesNote).empty())
+    std::ignore = context.server.leave_note(kCopiesNote, "");
 }
 
 // The policy "manual" waits for the user, so it does not apply to the user's own request.
@@ -127,6 +140,7 @@ model::Result<Outcome> Run::go() {
   if (!model::traits_of(context_.cluster).runs_server)
     if (auto slots = drop_peer_slots(steady_); !slots)
       context_.log.warn("cannot drop the slots of other nodes: {}", to_string(slots.error()));
+  forget_copies(context_);
   context_.log.info("it streams from {}", request_.primary.name);
   if (outcome_.action != RejoinAction::nothing)
     journal_.note({{"rejoined", to_string(outcome_.action)},
@@ -295,18 +309,42 @@ model::Result<void> Run::rewind_node(const RejoinState& observed) {
   const auto held =
       observed.facts.gives_way ? await_rewind_lock(context_, request_.primary) : nullptr;
   if (!held) return std::unexpected(held.error());
-  if (auto done = rewind(steady_, request_.primary, observed, outcome_.lost); !done) return done;
+  WalAhead ahead(context_, request_.primary);
+  model::Result<void> rewound;
+  std::atomic<bool> has_ended = false;
+  const auto work = [&] {
+    rewound = rewind(steady_, request_.primary, observed, outcome_.lost);
+    has_ended = true;
+  };
+  const auto keep_slot = [&] {
+    for (; !has_ended && !context_.deadline.over(); context_.deadline.sleep(kRewindEndPoll))
+      ahead.fetch();
+  };
+  context_.runner.run({work, keep_slot});
+  if (!rewound) return rewound;
   if (auto done = remove_newer_wal(steady_, observed.facts.primary.timeline); !done) return done;
+  ahead.deliver();
   return start_node(observed);
 }
 
 model::Result<void> Run::clone_node(const decide::RejoinFacts& facts) {
+  const std::string copies = context_.server.note(kCopiesNote);
+  if (copies.size() >= kMostCopies && !request_.by_hand)
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what = "it was copied twice and has not streamed since, so it is not copied again: " +
+                outcome_.reason,
+        .hint = "make room on its disk for the WAL, or raise pgmahout_max_slot_wal_keep_size; "
+                "then: pgmahout rejoin " +
+                context_.self.name});
   const bool keeps_old = decide::may_hold_only_copy(facts);
   const clone::Request wanted{.primary = request_.primary,
                               .replace = true,
                               .keeps_old = keeps_old,
+                              .spares_link = !request_.by_hand,
                               .on_progress = request_.on_progress};
   const auto copied = clone::run_locked(context_, workplace_, wanted);
+  if (copied) std::ignore = context_.server.leave_note(kCopiesNote, copies + "|");
   if (copied && facts.is_stuck) std::ignore = context_.server.leave_note(kCopiedNote, "as stuck");
   if (copied) return release_and_start();
   // The old standby is intact. It may serve in part, and a failover may need its answer.
@@ -330,7 +368,7 @@ model::Result<void> Run::release() const {
 
 model::Result<void> Run::release_and_start() const {
   if (auto done = release(); !done) return done;
-  auto done = context_.server.start(steady_.deadline.within(kStartTimeout));
+  auto done = start_standby_of(within(steady_, kStartTimeout), request_.primary);
   if (done) done = wait_until_streaming(context_, context_.self, request_.primary);
   if (!done && done.error().kind == model::ErrorKind::failed)
     done.error().kind = model::ErrorKind::incomplete;
@@ -351,6 +389,7 @@ bool was_copied_as_stuck(const Context& context) {
 }
 
 void forget_copy_as_stuck(const Context& context) {
+  forget_copies(context);
   if (was_copied_as_stuck(context)) std::ignore = context.server.leave_note(kCopiedNote, "");
 }
 

@@ -1,10 +1,15 @@
 #include "node/act/rejoin/rewind.hpp"
 
+#include <fmt/format.h>
+
 #include <filesystem>
 
+#include "node/act/clone/base_backup.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/rejoin/missing_wal.hpp"
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/conninfo.hpp"
+#include "ports/agent/client.hpp"
 #include "settings/session_settings.hpp"
 
 namespace pgmahout::act::rejoin {
@@ -18,9 +23,11 @@ constexpr const char* kWalInUse =
     "right(file, 16) COLLATE \"C\" <= right(pg_walfile_name(pg_current_wal_insert_lsn()), 16)";
 
 ports::Command command_of(const Context& context, std::vector<std::string> argv) {
-  return {
-      .argv = std::move(argv),
-      .environment = {{"LC_ALL", "C"}, {"PGOPTIONS", settings::session_options(context.cluster)}}};
+  return {.argv = std::move(argv),
+          .environment = {{"LC_ALL", "C"},
+                          {"PGOPTIONS", fmt::format("{} -c tcp_user_timeout={}",
+                                                    settings::session_options(context.cluster),
+                                                    agent::kLongestBreak.count())}}};
 }
 
 // The crash recovery that pg_rewind would run itself, with two differences. It is a direct child,
@@ -43,7 +50,7 @@ std::vector<std::string> recovery_argv(const Context& context) {
 model::Result<void> recover(const Context& context) {
   context.log.info("the server was not shut down cleanly: running crash recovery first");
   if (auto done = context.server.set_standby_signal(false); !done) return done;
-  const auto done = run_program(context, command_of(context, recovery_argv(context)));
+  const auto done = run_long_program(context, command_of(context, recovery_argv(context)));
   if (auto back = context.server.set_standby_signal(true); !back) return back;
   if (done) return {};
   // Recovery comes before the login, so it is complete even if template1 was dropped.
@@ -54,15 +61,35 @@ model::Result<void> recover(const Context& context) {
 
 ports::Command rewind_command(const Context& context, const model::Node& primary,
                               const std::string& files) {
-  auto command = command_of(
-      context, {context.layout.postgresql_bin + "/pg_rewind",
-                "--target-pgdata=" + context.cluster.postgresql.data_directory,
-                "--source-server=" + superuser_conninfo(context, primary), "--no-ensure-shutdown"});
+  auto command =
+      command_of(context, {context.layout.postgresql_bin + "/pg_rewind",
+                           "--target-pgdata=" + context.cluster.postgresql.data_directory,
+                           "--source-server=" + superuser_conninfo(context, primary),
+                           "--no-ensure-shutdown", "--progress"});
   const std::string filter = context.layout.libexec + "/rewind_filter.so";
   if (std::error_code missing;
       context.cluster.has_rewind_filter && std::filesystem::exists(filter, missing))
     command.environment.insert({{"LD_PRELOAD", filter}, {"PGMAHOUT_REWIND_FILES", files}});
   return command;
+}
+
+// Its progress lines are kept apart, or they would crowd its words out.
+model::Result<ports::ShellResult> run_rewind(const Context& context, ports::Command command,
+                                             const std::string& what) {
+  WorkReport report(context, Work::copy, what);
+  std::string words;
+  command.on_error_line = [&, also = command.on_error_line](std::string_view line) {
+    if (also) also(line);
+    if (const auto progress = clone::parse_progress(line))
+      report.tell(progress->bytes, progress->total);
+    else
+      words += std::string(line) + "\n";
+  };
+  command.is_long = true;
+  const ports::Target here{.node = context.self.name};
+  auto result = context.shell.run(here, command, context.deadline.within(kLongestStandstill));
+  if (result) result->errors = words;
+  return ports::expect_success(std::move(result), here, command);
 }
 
 // A dry run fetches what the real run will, except the WAL. That reveals files that the primary
@@ -74,16 +101,15 @@ model::Result<ports::ShellResult> run_dry(const Context& context, const model::N
   auto command = rewind_command(context, primary, kWithoutWal);
   command.argv.emplace_back("--dry-run");
   if (!observed.facts.gives_way || observed.facts.policy != model::Rejoin::clone)
-    return run_program(context, command);
-  command.argv.emplace_back("--progress");
+    return run_rewind(context, command, "rehearsing its rewind");
   std::stop_source planned;
   Context until_planned = context;
   until_planned.deadline =
-      ports::Deadline(context.deadline.clock(), context.deadline.remaining(), planned.get_token());
+      context.deadline.apart(context.deadline.remaining(), planned.get_token());
   command.on_error_line = [&](std::string_view line) {
     if (line.contains("need to copy")) planned.request_stop();
   };
-  auto done = run_program(until_planned, command);
+  auto done = run_rewind(until_planned, command, "planning its rewind");
   if (planned.stop_requested()) return ports::ShellResult{};
   return done;
 }
@@ -116,8 +142,9 @@ void write_one_record(const Context& context, const model::Node& primary) {
 model::Result<void> rewind_for_good(const Context& context, const model::Node& primary,
                                     const Lost& lost) {
   if (auto done = mark_rewind(context, lost); !done) return done;
-  auto done = run_program(
-      context, rewind_command(context, primary, std::string(kWithoutWal) + " OR " + kWalInUse));
+  auto done = run_rewind(
+      context, rewind_command(context, primary, std::string(kWithoutWal) + " OR " + kWalInUse),
+      "rewinding");
   if (!done) {
     done.error().kind = model::ErrorKind::incomplete;
     done.error().hint = "the data directory is unusable now: the node must be cloned again";

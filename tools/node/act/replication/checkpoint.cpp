@@ -1,5 +1,9 @@
 #include "node/act/replication/checkpoint.hpp"
 
+#include <array>
+
+#include "node/act/ask_nodes.hpp"
+
 namespace pgmahout::act {
 
 namespace {
@@ -20,14 +24,24 @@ model::Result<bool> checkpoint_is_done(const Context& context, const ports::SqlT
 
 }  // namespace
 
+// A session's statement_timeout is the time that was left at its login.
+model::Result<void> checkpoint(const Context& context, const model::Node& node) {
+  const Context bounded = within(context, kCheckpointTimeout);
+  const auto target =
+      node.id == context.self.id ? local_superuser(context) : superuser_at(context, node);
+  const std::array<ports::Query, 2> queries{
+      {{"SET statement_timeout = 0", {}}, {"CHECKPOINT", {}}}};
+  return model::without_value(context.sql.run(
+      target, queries, watching(bounded, node, observe::ServerWork::checkpoint).deadline));
+}
+
 model::Result<void> await_checkpoint(const Context& context, const model::Node& primary) {
   const auto target = superuser_at(context, primary);
   Context patient = context;
   patient.deadline = context.deadline.within(kCheckpointTimeout);
   auto known = checkpoint_is_done(patient, target);
   if (known && !*known) {
-    const auto done = ports::query(patient.sql, target, {"CHECKPOINT", {}}, patient.deadline);
-    if (!done) return std::unexpected(done.error());
+    if (auto done = checkpoint(patient, primary); !done) return done;
     known = checkpoint_is_done(patient, target);
   }
   if (!known) return std::unexpected(known.error());

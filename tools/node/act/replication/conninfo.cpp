@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "model/logical_slots.hpp"
+#include "ports/agent/client.hpp"
 
 namespace pgmahout::act {
 
@@ -52,13 +53,22 @@ std::string primary_conninfo_of(const Context& context, const model::Node& stand
          verified(context) + (copies_slots ? " dbname=postgres" : "");
 }
 
+// The user timeout outlasts the kernel's tcp_retries2 and the keepalives, on both sides. The local
+// disk may stall for longer than wal_sender_timeout.
+std::string conninfo_for_long_work(const Context& context, const model::Node& primary) {
+  return primary_conninfo(context, primary) +
+         fmt::format(
+             " tcp_user_timeout={0} options='-c wal_sender_timeout=0 -c tcp_user_timeout={0}'",
+             agent::kLongestBreak.count());
+}
+
 std::string superuser_conninfo(const Context& context, const model::Node& primary) {
   const auto target = as_accepted(context, superuser_at(context, primary));
   return fmt::format("host={} port={} user={} dbname={} passfile={} {}",
                      conninfo_value(target.host), target.port, conninfo_value(target.user),
                      conninfo_value(target.database), conninfo_value(target.passfile),
                      patience_of(context)) +
-         verified(context);
+         verified(context) + fmt::format(" tcp_user_timeout={}", agent::kLongestBreak.count());
 }
 
 }  // namespace pgmahout::act

@@ -21,4 +21,8 @@ namespace pgmahout::act {
 /// The connection string for pg_rewind: a superuser that the primary accepts.
 [[nodiscard]] std::string superuser_conninfo(const Context& context, const model::Node& primary);
 
+/// primary_conninfo() for a program that copies for long. It outlasts a short break of the link.
+[[nodiscard]] std::string conninfo_for_long_work(const Context& context,
+                                                 const model::Node& primary);
+
 }  // namespace pgmahout::act

@@ -2,18 +2,67 @@
 
 #include <fmt/format.h>
 
+#include <atomic>
+#include <utility>
+
+#include "model/wal_file.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/replication/wal_ahead.hpp"
+#include "node/observe/server.hpp"
 
 namespace pgmahout::act {
 
 namespace {
 
-// Measures the progress of a standby that is not streaming yet: it may have much to replay before
-// it connects.
-model::Lsn reached(const Context& context, const model::Node& standby) {
-  const auto state = ask_server(context, standby, ports::Duration{2000});
-  return state ? state->position().lsn : model::Lsn{};
-}
+constexpr ports::Duration kNoProgress{30000};
+constexpr ports::Duration kPositionTimeout{2000};
+
+// Tells how far a standby has come that is not streaming yet: it may have much to replay before it
+// connects. It answers only once it is consistent; until then its process names a file.
+class ReplayReport {
+ public:
+  ReplayReport(const Context& context, const model::Node& standby, const model::Node& primary)
+      : context_(context),
+        standby_(standby),
+        primary_(primary),
+        report_(context, Work::replay, "replaying " + standby.name + "'s backlog") {}
+
+  void poll() {
+    const auto state = ask_server(context_, standby_, kPositionTimeout);
+    if (state && std::exchange(received_, state->position().lsn) != state->position().lsn)
+      context_.deadline.note_progress();
+    const auto replayed = state ? state->replay.bytes : begin_of_replayed_file();
+    if (replayed <= replayed_) return;
+    if (replayed_ == 0) begin_ = replayed;
+    replayed_ = replayed;
+    const auto end =
+        ask_server(context_, primary_, kPositionTimeout).value_or(model::ServerState{}).write;
+    report_.tell(replayed - begin_, end.bytes - std::min(end.bytes, begin_));
+  }
+
+ private:
+  [[nodiscard]] std::uint64_t begin_of_replayed_file() {
+    const auto name =
+        standby_.id == context_.self.id ? context_.server.work_marks().replayed_file : "";
+    if (name.empty()) return 0;
+    if (segment_bytes_ == 0)
+      if (const auto control =
+              context_.server.control_data(context_.deadline.within(kPositionTimeout)))
+        segment_bytes_ = control->wal_segment_bytes;
+    const auto file =
+        segment_bytes_ == 0 ? std::nullopt : model::parse_wal_name(name, segment_bytes_);
+    return file ? file->number * segment_bytes_ : 0;
+  }
+
+  const Context& context_;
+  const model::Node& standby_;
+  const model::Node& primary_;
+  WorkReport report_;
+  model::Lsn received_;
+  std::uint64_t begin_ = 0;
+  std::uint64_t replayed_ = 0;
+  std::uint64_t segment_bytes_ = 0;
+};
 
 bool replays_its_backlog(const Context& context, const model::Node& standby,
                          const model::Node& primary) {
@@ -46,24 +95,63 @@ bool streams_to(const Context& context, const model::Node& standby, const model:
 
 model::Result<void> wait_until_streaming(const Context& context, const model::Node& standby,
                                          const model::Node& primary) {
-  constexpr ports::Duration kNoProgress{30000};
-  model::Lsn last;
-  auto moved = context.deadline.clock().now();
-  bool streams = false;
-  const auto settled = [&] {
-    streams =
-        streams_to(context, standby, primary) || replays_its_backlog(context, standby, primary);
-    if (streams) return true;
-    const auto now = context.deadline.clock().now();
-    if (const auto lsn = reached(context, standby); lsn != last) {
-      last = lsn;
-      moved = now;
+  const Context bounded = within(context, kNoProgress);
+  const Context watched = watching(bounded, standby, observe::ServerWork::recovery);
+  ReplayReport replay(watched, standby, primary);
+  WalAhead ahead(context, primary);
+  const auto is_streaming = [&] {
+    if (streams_to(context, standby, primary) || replays_its_backlog(context, standby, primary))
+      return true;
+    if (standby.id == context.self.id && standby.has_server()) {
+      ahead.fetch();
+      ahead.deliver();
     }
-    return now - moved > kNoProgress;
+    replay.poll();
+    return false;
   };
-  (void)ports::wait_until(settled, context.deadline, ports::Duration{200});
+  const bool streams = ports::wait_until(is_streaming, watched.deadline, ports::Duration{200});
   if (streams) return {};
   return std::unexpected(not_streaming(standby, primary));
+}
+
+// The start ends only when the server is consistent, and a new copy replays for long before that.
+model::Result<void> start_standby_of(const Context& context, const model::Node& primary) {
+  constexpr ports::Duration kStartEndPoll{20};
+  constexpr ports::Duration kLookInterval{2000};
+  model::Result<void> started;
+  std::atomic<bool> has_ended = false;
+  const auto start = [&] {
+    started = start_server(context);
+    has_ended = true;
+  };
+  const auto keep_slot = [&] {
+    ReplayReport replay(context, context.self, primary);
+    WalAhead ahead(context, primary);
+    const auto& clock = context.deadline.clock();
+    for (auto looked = clock.now(); !has_ended && !context.deadline.over();
+         context.deadline.sleep(kStartEndPoll)) {
+      if (clock.since(looked) < kLookInterval) continue;
+      ahead.fetch();
+      ahead.deliver();
+      replay.poll();
+      looked = clock.now();
+    }
+  };
+  context.runner.run({start, keep_slot});
+  return started;
+}
+
+model::Result<void> await_replay_here(const Context& context) {
+  const Context watched = watching(within(context, kNoProgress), observe::ServerWork::recovery);
+  const auto is_over = [&] {
+    if (!context.server.postmaster()) return true;
+    const auto state = observe::ask_server(context.sql, local_superuser(context),
+                                           context.deadline.within(kPositionTimeout));
+    return state && (!state->in_recovery || state->receiving || state->has_backlog);
+  };
+  if (ports::wait_until(is_over, watched.deadline, ports::Duration{200})) return {};
+  return std::unexpected(
+      model::Error{.what = "its replay stands still", .node = context.self.name});
 }
 
 }  // namespace pgmahout::act

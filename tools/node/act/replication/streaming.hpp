@@ -8,10 +8,17 @@ namespace pgmahout::act {
 [[nodiscard]] bool streams_to(const Context& context, const model::Node& standby,
                               const model::Node& primary);
 
+/// Starts this node's server, which follows that primary, and keeps its slot alive meanwhile.
+[[nodiscard]] model::Result<void> start_standby_of(const Context& context,
+                                                   const model::Node& primary);
+
 /// Waits until the standby streams, or until a delayed one replays what it has. Gives up early,
-/// with error failed, if it makes no progress.
+/// with error failed, if it makes no progress. This node's own slot is kept alive meanwhile.
 [[nodiscard]] model::Result<void> wait_until_streaming(const Context& context,
                                                        const model::Node& standby,
                                                        const model::Node& primary);
+
+/// Waits until the local server has left recovery or streams, or its replay stands still.
+[[nodiscard]] model::Result<void> await_replay_here(const Context& context);
 
 }  // namespace pgmahout::act

@@ -16,8 +16,10 @@
 #include "node/act/entrance/movable.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/records/replay_speed.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
 #include "node/act/troubles.hpp"
@@ -28,6 +30,7 @@
 #include "node/observe/sshd_config.hpp"
 #include "ports/files.hpp"
 #include "settings/derived.hpp"
+#include "settings/timers.hpp"
 
 namespace pgmahout::act {
 
@@ -73,6 +76,12 @@ std::optional<int> sessions_left(const Context& context) {
   return std::max(0, *free - static_cast<int>(settings::reserved_sessions(context.cluster)));
 }
 
+std::optional<std::int64_t> takeover_ms(const model::Cluster& cluster) {
+  const auto timers = settings::effective_timers(cluster);
+  if (!timers) return std::nullopt;
+  return settings::usual_takeover(*timers, cluster.replication).count();
+}
+
 bool ran_as_primary(const Context& context) {
   constexpr ports::Duration kControlFileTimeout{300};
   const auto control = context.server.control_data(context.deadline.within(kControlFileTimeout));
@@ -82,6 +91,7 @@ bool ran_as_primary(const Context& context) {
 // If the gate has let the server pass, only its log says why it does not run.
 std::vector<model::Trouble> troubles_of(const Context& context, const model::NodeReport& report) {
   auto troubles = noted_troubles(context);
+  std::ranges::move(noted_work(context), std::back_inserter(troubles));
   if (auto open = upgrade::as_trouble(context)) troubles.push_back(std::move(*open));
   if (const auto kept = clone::workplace_of(context).kept_directories(); !kept.empty())
     troubles.push_back({.topic = model::kKeptTrouble, .what = decide::listed(kept)});
@@ -108,6 +118,8 @@ void renew_report(const Context& context, model::NodeReport& report, ports::Dura
   report.holds_vip = holds_entrance(context);
   report.pool_free = sessions_left(context);
   report.links = recorded_links(context);
+  report.takeover_ms = takeover_ms(context.cluster);
+  report.replay_bytes_per_second = noted_replay_speed(context);
   context.runner.run({[&] { report.server = report_server(bounded); },
                       [&] { report.watchdog = context.manager.leadership(bounded); }});
   report.rejects = report.postmaster && !report.server && observe::rejects(report.server.error());

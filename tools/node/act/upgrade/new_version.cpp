@@ -73,7 +73,8 @@ model::Result<std::string> copy_primary(const Context& serving, const Context& o
     done = model::without_value(run_program(
         serving, {.argv = {serving.layout.postgresql_bin + "/pg_basebackup", "--pgdata=" + data,
                            "--dbname=" + conninfo_for_copy(serving), "--wal-method=stream",
-                           "--checkpoint=fast", "--no-sync", "--no-password"}}));
+                           "--checkpoint=fast", "--no-sync", "--no-password"},
+                  .is_long = true}));
   if (!done) return std::unexpected(done.error());
   const auto session = open_session(serving);
   if (!session) return std::unexpected(session.error());

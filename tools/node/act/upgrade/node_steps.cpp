@@ -13,6 +13,7 @@
 #include "node/act/clone/tablespaces.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/logical/slot_record.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/records/arm_primary.hpp"
@@ -112,7 +113,10 @@ Done stop_serving(const Context& serving) {
     return control && (control->shut_down || control->was_standby);
   };
   serving.server.ask_to_stop();
-  (void)ports::wait_until(may_end, serving.deadline.within(kOrderlyStopTimeout), kShutdownPoll);
+  (void)ports::wait_until(
+      may_end,
+      watching(within(serving, kOrderlyStopTimeout), observe::ServerWork::shutdown).deadline,
+      kShutdownPoll);
   const auto done =
       serving.server.stop(ports::StopMode::immediate, serving.deadline.within(kLastStopTimeout));
   return done ? stop_manager(serving) : done;

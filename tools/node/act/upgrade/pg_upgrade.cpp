@@ -133,8 +133,9 @@ model::Result<Beginnings> ask_beginnings(const Context& serving, int new_major) 
 Done run_pg_upgrade(const Conversion& conversion) {
   const Context& next = conversion.new_version;
   if (auto done = make_empty_cluster(conversion); !done) return done;
-  const auto command = pg_upgrade_command(conversion);
+  auto command = pg_upgrade_command(conversion);
   if (!command) return std::unexpected(command.error());
+  command->is_long = true;
   const auto result = next.shell.run({.node = next.self.name}, *command, next.deadline);
   if (result && result->exit_status == 0) return {};
   if (!result)

@@ -5,6 +5,7 @@
 #include "model/byte_text.hpp"
 #include "model/parse.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/witness_state.hpp"
 #include "node/observe/server.hpp"
 
@@ -12,10 +13,10 @@ namespace pgmahout::act::witness {
 
 namespace {
 
-// In Base64 it still fits into the one mebibyte that a line of an agent may have.
-constexpr std::uint64_t kLongestPiece = std::uint64_t{704} << 10U;
+// With every byte escaped it still fits into the one mebibyte that a line of an agent may have.
+constexpr std::uint64_t kLongestPiece = std::uint64_t{496} << 10U;
 // The standby replays meanwhile, and the failover sees that it still holds its lock.
-constexpr ports::Duration kFetchSlice{1000};
+constexpr ports::Duration kFetchSlice{5000};
 constexpr ports::Duration kPieceTimeout{10000};
 constexpr ports::Duration kReplayStallLimit{10000};
 constexpr ports::Duration kReplayPoll{10};
@@ -25,13 +26,17 @@ std::unexpected<model::Error> cannot_catch_up(const std::string& what) {
 }
 
 model::Result<model::Lsn> take(const Context& context, const nlohmann::json& answer) {
-  auto bytes = model::from_base64(model::field<std::string>(answer, "bytes", "?"));
+  auto bytes = answer.contains("raw")
+                   ? model::field<std::string>(answer, "raw", "")
+                   : model::from_base64(model::field<std::string>(answer, "bytes", "?"));
   const ports::WalPiece piece{
       .timeline = {model::field<std::uint32_t>(answer, "timeline", 0)},
       .from = {model::field<std::uint64_t>(answer, "from", 0)},
       .segment_bytes = model::field<std::uint32_t>(answer, "segment_bytes", 0),
       .bytes = std::move(bytes).value_or("")};
-  if (piece.bytes.empty() || piece.timeline.number == 0 || piece.segment_bytes == 0)
+  const model::Lsn to{model::field<std::uint64_t>(answer, "to", 0)};
+  if (piece.bytes.empty() || piece.timeline.number == 0 || piece.segment_bytes == 0 ||
+      piece.from.bytes + piece.bytes.size() != to.bytes)
     return cannot_catch_up("the witness has sent no WAL");
   const auto histories = answer.value("histories", nlohmann::json::object());
   for (const auto& [timeline, text] : histories.items())
@@ -40,7 +45,7 @@ model::Result<model::Lsn> take(const Context& context, const nlohmann::json& ans
         return std::unexpected(done.error());
   if (auto done = context.kept_wal->give_to_server(piece); !done)
     return std::unexpected(done.error());
-  return model::Lsn{model::field<std::uint64_t>(answer, "to", 0)};
+  return to;
 }
 
 model::Result<model::Lsn> order_fetch(const Context& context, const model::Node& standby,
@@ -62,47 +67,76 @@ model::Result<model::ServerState> wake(const Context& context, ports::SqlSession
 }
 
 model::Result<void> await_replay(const Context& context, ports::SqlSession& session,
-                                 model::Lsn end) {
-  model::Lsn replayed;
-  auto& clock = context.deadline.clock();
-  for (auto moved = clock.now(); clock.since(moved) < kReplayStallLimit && !context.deadline.over();
-       context.deadline.sleep(kReplayPoll)) {
+                                 const model::Node& standby, model::Lsn end) {
+  const Context bounded = within(context, kReplayStallLimit);
+  WorkReport report(bounded, Work::replay, standby.name + " replays before its promotion");
+  std::optional<model::Lsn> begin;
+  for (;; bounded.deadline.sleep(kReplayPoll)) {
     const auto state = observe::ask_server(session, context.deadline.within(kPieceTimeout));
     if (!state) return std::unexpected(state.error());
     if (state->replay >= end) return {};
-    if (std::exchange(replayed, state->replay) != state->replay) moved = clock.now();
+    begin = begin.value_or(state->replay);
+    report.tell(state->replay.bytes - begin->bytes, end.bytes - begin->bytes);
+    if (bounded.deadline.over())
+      return cannot_catch_up("it has replayed up to " + to_string(state->replay) + " only");
   }
-  return cannot_catch_up("it has replayed up to " + to_string(replayed) + " only");
 }
 
-}  // namespace
-
 // The file of a segment with a fork is another than the one that the standby has begun.
-model::Result<nlohmann::json> hand_out(const Context& context, const WalWish& wish) {
-  const auto stored = read_record(context);
-  if (!stored) return std::unexpected(stored.error());
-  const auto stock = stock_of(context, stored->record);
+model::Result<nlohmann::json> next_piece(const Context& context, const ports::WalStock& stock,
+                                         std::uint64_t size, const WalWish& wish) {
   if (!stock.end || wish.from >= stock.end->lsn.bytes)
     return cannot_catch_up("the witness has no WAL after " + to_string(model::Lsn{wish.from}));
-  const auto size = stored->record.segment_bytes;
   const auto file = model::file_on(stock.history, wish.from / size, size);
   const auto begin = file.number * size;
   const bool has_fork = model::timeline_at(stock.history, {begin}) != file.timeline;
   const model::Lsn from{wish.timeline && has_fork ? begin : wish.from};
   const model::Lsn to{std::min({stock.end->lsn.bytes, begin + size, from.bytes + kLongestPiece})};
-  const auto bytes = context.kept_wal->read({file.timeline, from}, to, size);
+  auto bytes = context.kept_wal->read({file.timeline, from}, to, size);
   if (!bytes) return std::unexpected(bytes.error());
   auto histories = nlohmann::json::object();
   for (auto number = stock.end->timeline.number; wish.timeline && number > *wish.timeline; --number)
     if (auto text = context.kept_wal->history_text({number}); !text.empty())
       histories[std::to_string(number)] = std::move(text);
-  return nlohmann::json{{"timeline", file.timeline.number},
-                        {"from", from.bytes},
-                        {"to", to.bytes},
-                        {"is_last", to == stock.end->lsn},
-                        {"segment_bytes", size},
-                        {"bytes", model::to_base64(*bytes)},
-                        {"histories", histories}};
+  nlohmann::json piece{
+      {"timeline", file.timeline.number}, {"from", from.bytes},    {"to", to.bytes},
+      {"is_last", to == stock.end->lsn},  {"segment_bytes", size}, {"histories", histories}};
+  if (wish.stream_ms)
+    piece["raw"] = *std::move(bytes);
+  else
+    piece["bytes"] = model::to_base64(*bytes);
+  return piece;
+}
+
+// Each piece of an older witness costs a call.
+model::Result<model::Lsn> fetch_by_pieces(const Context& context, const model::Node& witness,
+                                          WalWish wish) {
+  for (const auto slice = context.deadline.within(kFetchSlice);; wish.timeline.reset()) {
+    auto request = agent::to_wire(wish);
+    request["operation"] = "witness-wal";
+    const auto answer = ask_agent(within(context, kPieceTimeout), witness, request);
+    const auto reached = answer ? take(context, *answer) : std::unexpected(answer.error());
+    if (!reached || slice.over() || model::field(*answer, "is_last", true)) return reached;
+    wish.from = reached->bytes;
+  }
+}
+
+}  // namespace
+
+model::Result<nlohmann::json> hand_out(const Context& context, WalWish wish,
+                                       const agent::OnProgress& send) {
+  const auto stored = read_record(context);
+  if (!stored) return std::unexpected(stored.error());
+  const auto stock = stock_of(context, stored->record);
+  const auto slice = context.deadline.strictly_within(ports::Duration{wish.stream_ms.value_or(0)});
+  for (;; wish.timeline.reset()) {
+    auto piece = next_piece(context, stock, stored->record.segment_bytes, wish);
+    if (!piece || !wish.stream_ms) return piece;
+    send(*piece);
+    context.deadline.note_progress();
+    if (slice.over() || model::field(*piece, "is_last", true)) return nlohmann::json::object();
+    wish.from = model::field<std::uint64_t>(*piece, "to", 0);
+  }
 }
 
 // The pieces are the lost primary's own bytes, in their own places. So a fetch that comes late does
@@ -111,14 +145,22 @@ model::Result<model::Lsn> fetch(const Context& context, WalWish wish) {
   const auto* witness = context.cluster.witness();
   if (witness == nullptr || !context.server.has_standby_signal())
     return cannot_catch_up("only a standby beside a witness can catch up");
-  for (const auto slice = context.deadline.within(kFetchSlice);; wish.timeline.reset()) {
-    auto request = agent::to_wire(wish);
-    request["operation"] = "witness-wal";
-    const auto answer = ask_agent(within(context, kPieceTimeout), *witness, request);
-    const auto reached = answer ? take(context, *answer) : std::unexpected(answer.error());
-    if (!reached || slice.over() || model::field(*answer, "is_last", true)) return reached;
-    wish.from = reached->bytes;
-  }
+  auto request = agent::to_wire(WalWish{wish.from, wish.timeline, kFetchSlice.count()});
+  request["operation"] = "witness-wal";
+  std::optional<model::Result<model::Lsn>> reached;
+  const auto answer = ask_agent(
+      within(context, kPieceTimeout), *witness, request, [&](const nlohmann::json& piece) {
+        if (reached && !*reached) return;
+        if (reached && model::field<std::uint64_t>(piece, "from", 0) != (*reached)->bytes)
+          reached = cannot_catch_up("a piece of the witness's WAL is missing");
+        else
+          reached = take(context, piece);
+      });
+  if (reached) return *reached;
+  if (answer) return cannot_catch_up("the witness has sent no WAL");
+  if (answer.error().kind == model::ErrorKind::invalid)
+    return fetch_by_pieces(context, *witness, wish);
+  return std::unexpected(answer.error());
 }
 
 model::Result<void> catch_up(const Context& context, ports::SqlSession& session,
@@ -126,14 +168,16 @@ model::Result<void> catch_up(const Context& context, ports::SqlSession& session,
   const auto state = observe::ask_server(session, context.deadline.within(kPieceTimeout));
   if (!state) return std::unexpected(state.error());
   WalWish wish{.from = state->position().lsn.bytes, .timeline = state->timeline.number};
-  while (wish.from < end.bytes) {
+  WorkReport report(context, Work::copy, "bringing the witness's WAL to " + standby.name);
+  for (const auto begin = wish.from; wish.from < end.bytes;) {
+    report.tell(wish.from - std::min(wish.from, begin), end.bytes - begin);
     const auto reached = order_fetch(context, standby, wish);
     if (!reached) return std::unexpected(reached.error());
     if (const auto woken = wake(context, session); !woken) return std::unexpected(woken.error());
     if (context.deadline.over()) return cannot_catch_up("the time is up");
     wish = {.from = reached->bytes};
   }
-  return await_replay(context, session, end);
+  return await_replay(context, session, standby, end);
 }
 
 }  // namespace pgmahout::act::witness

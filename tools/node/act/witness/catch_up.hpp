@@ -6,6 +6,7 @@
 
 #include "model/node_state.hpp"
 #include "node/act/context.hpp"
+#include "ports/agent/client.hpp"
 #include "ports/agent/message.hpp"
 
 // The way of WAL from the witness into a standby that is about to be promoted. The failover asks
@@ -17,13 +18,17 @@ struct WalWish {
   std::uint64_t from = 0;
   /// The standby's, in the first wish only: the answer then brings what a change of timeline needs.
   std::optional<std::uint32_t> timeline;
+  /// To the witness: send piece after piece for so long, as progress. The answer has no WAL then.
+  std::optional<std::int64_t> stream_ms;
 
   static constexpr std::tuple kFields{agent::MessageField{"from", &WalWish::from},
-                                      agent::MessageField{"timeline", &WalWish::timeline}};
+                                      agent::MessageField{"timeline", &WalWish::timeline},
+                                      agent::MessageField{"stream_ms", &WalWish::stream_ms}};
 };
 
 /// On the witness: the next piece of its WAL, as its agent sends it.
-[[nodiscard]] model::Result<nlohmann::json> hand_out(const Context& context, const WalWish& wish);
+[[nodiscard]] model::Result<nlohmann::json> hand_out(const Context& context, WalWish wish,
+                                                     const agent::OnProgress& send);
 
 /// On a frozen standby: copies the witness's WAL for a moment. Returns how far it came.
 [[nodiscard]] model::Result<model::Lsn> fetch(const Context& context, WalWish wish);

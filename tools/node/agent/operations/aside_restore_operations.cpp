@@ -89,6 +89,7 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
     order->on_step("dumping " + asked->database);
     auto dump = act::client_of(context, aside, dump_argv(context, asked->database, asked->tables));
     dump.environment["PGOPTIONS"] += search_path_option(context, aside, asked->database);
+    dump.is_long = true;
     dump.on_output_line = [&](std::string_view line) {
       session.progress({{"line", bytes_to_text(line)}});
     };

@@ -1,5 +1,6 @@
 #include "decide/clone_decision.hpp"
 #include "node/act/clone/clone.hpp"
+#include "node/agent/job.hpp"
 #include "node/agent/operations/operations.hpp"
 
 namespace pgmahout::agent {
@@ -17,6 +18,8 @@ model::Result<act::clone::Request> read_clone_request(const Request& request,
   const auto start = request.boolean("start", false);
   const auto rate = request.text("max_rate");
   const auto from_backups = request.boolean("from_backups", false);
+  const auto discard_first = request.boolean("discard_first", false);
+  if (!discard_first) return std::unexpected(discard_first.error());
   if (!from_backups) return std::unexpected(from_backups.error());
   if (!name) return std::unexpected(name.error());
   if (!replace) return std::unexpected(replace.error());
@@ -33,7 +36,8 @@ model::Result<act::clone::Request> read_clone_request(const Request& request,
                              .replace = *replace,
                              .start = *start,
                              .max_rate = *rate,
-                             .from_backups = *from_backups};
+                             .from_backups = *from_backups,
+                             .discard_first = *discard_first && *replace};
 }
 
 model::Result<nlohmann::json> foresee(const act::clone::Request& wanted, const Session& session) {
@@ -43,6 +47,13 @@ model::Result<nlohmann::json> foresee(const act::clone::Request& wanted, const S
 }
 
 }  // namespace
+
+model::Result<nlohmann::json> cancel(const Request& request, const Session& session) {
+  const auto job = request.text("job");
+  if (!job) return std::unexpected(job.error());
+  if (auto done = cancel_job(session.context, *job); !done) return std::unexpected(done.error());
+  return nlohmann::json::object();
+}
 
 model::Result<nlohmann::json> clone(const Request& request, const Session& session) {
   auto wanted = read_clone_request(request, session.context);

@@ -70,7 +70,7 @@ model::Result<Order> order_in(const Request& request, const Session& session,
               .moment = asked->moment,
               .is_copy = source.is_foreign()};
   order.on_step = session.on_step();
-  order.on_progress = [&](int percent) { session.progress({{"percent", percent}}); };
+  order.on_progress = on_percent(session);
   if (auto done = take_present(*asked, session.context, order); !done)
     return std::unexpected(done.error());
   return order;

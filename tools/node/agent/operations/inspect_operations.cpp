@@ -28,10 +28,12 @@ ports::Deadline before_the_answer(const act::Context& context) {
 
 }  // namespace
 
-model::Result<nlohmann::json> facts(const Request& request, const Session& /*session*/) {
+model::Result<nlohmann::json> facts(const Request& request, const Session& session) {
   const auto address = request.text("address");
   if (!address) return std::unexpected(address.error());
-  return observe::facts_to_json(observe::inspect_facts(*address));
+  auto facts = observe::inspect_facts(*address);
+  facts.disk_mb = session.context.self.disk_mb;
+  return observe::facts_to_json(facts);
 }
 
 model::Result<nlohmann::json> inspect(const Request& request, const Session& session) {

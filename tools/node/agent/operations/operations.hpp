@@ -241,6 +241,12 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> witness_freeze(const Request& request,
                                                            const Session& session);
 
+/// {} -> how far the server's own processes have come, see observe/server_work.hpp
+[[nodiscard]] model::Result<nlohmann::json> work(const Request& request, const Session& session);
+
+/// {"job":ID} -> {}: ends that job, see agent/job.hpp
+[[nodiscard]] model::Result<nlohmann::json> cancel(const Request& request, const Session& session);
+
 /// {"from":BYTES,"timeline":NUMBER} -> a piece of the witness's WAL, see act/witness/catch_up.hpp
 [[nodiscard]] model::Result<nlohmann::json> witness_wal(const Request& request,
                                                         const Session& session);

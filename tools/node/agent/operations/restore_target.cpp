@@ -48,13 +48,12 @@ model::Result<act::AsideOrder> aside_order_in(const PrivateRequest& request,
   if (!lost) return std::unexpected(lost.error());
   const auto timeline = timeline_in(request);
   if (!timeline) return std::unexpected(timeline.error());
-  return act::AsideOrder{
-      .primary = *primary,
-      .lost = *lost,
-      .timeline = *timeline,
-      .target = *target,
-      .on_step = session.on_step(),
-      .on_progress = [&](int percent) { session.progress({{"percent", percent}}); }};
+  return act::AsideOrder{.primary = *primary,
+                         .lost = *lost,
+                         .timeline = *timeline,
+                         .target = *target,
+                         .on_step = session.on_step(),
+                         .on_progress = on_percent(session)};
 }
 
 }  // namespace pgmahout::agent

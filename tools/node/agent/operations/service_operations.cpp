@@ -1,4 +1,5 @@
 #include "node/act/lease.hpp"
+#include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/reload.hpp"
 #include "node/act/restart.hpp"
@@ -11,8 +12,7 @@ model::Result<nlohmann::json> start(const Request& /*request*/, const Session& s
   const auto& context = session.context;
   if (!context.self.has_server()) return nlohmann::json{{"changed", false}};
   const bool before = context.server.postmaster().has_value();
-  if (auto done = context.server.start(context.deadline); !done)
-    return std::unexpected(done.error());
+  if (auto done = act::start_server(context); !done) return std::unexpected(done.error());
   return nlohmann::json{{"changed", !before}};
 }
 
@@ -21,8 +21,7 @@ model::Result<nlohmann::json> stop(const Request& /*request*/, const Session& se
   const auto& context = session.context;
   if (!context.self.has_server()) return nlohmann::json{{"changed", false}};
   const bool before = context.server.postmaster().has_value();
-  if (auto done = context.server.stop(ports::StopMode::orderly, context.deadline); !done)
-    return std::unexpected(done.error());
+  if (auto done = act::stop_server(context); !done) return std::unexpected(done.error());
   return nlohmann::json{{"changed", before}};
 }
 
@@ -37,6 +36,10 @@ model::Result<nlohmann::json> restart(const Request& request, const Session& ses
 model::Result<nlohmann::json> revive(const Request& /*request*/, const Session& session) {
   if (auto done = act::revive(session.context); !done) return std::unexpected(done.error());
   return nlohmann::json::object();
+}
+
+model::Result<nlohmann::json> work(const Request& /*request*/, const Session& session) {
+  return observe::marks_to_json(session.context.server.work_marks());
 }
 
 model::Result<nlohmann::json> lease(const Request& request, const Session& session) {

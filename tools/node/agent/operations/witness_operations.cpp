@@ -33,7 +33,7 @@ model::Result<nlohmann::json> witness_wal(const Request& request, const Session&
   if (!session.context.cluster.keeps_wal(session.context.self)) return not_a_witness();
   const auto wish = request.as<act::witness::WalWish>();
   if (!wish) return std::unexpected(wish.error());
-  return act::witness::hand_out(session.context, *wish);
+  return act::witness::hand_out(session.context, *wish, session.progress);
 }
 
 model::Result<nlohmann::json> catch_up(const Request& request, const Session& session) {

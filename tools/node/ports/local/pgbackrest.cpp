@@ -7,7 +7,9 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cmath>
 #include <csignal>
+#include <fstream>
 #include <iterator>
 #include <sstream>
 
@@ -15,6 +17,7 @@
 #include "model/parse.hpp"
 #include "node/ports/local/wal_end.hpp"
 #include "ports/files.hpp"
+#include "ports/task_runner.hpp"
 
 namespace pgmahout::ports::local {
 
@@ -25,8 +28,13 @@ constexpr Duration kBackupExitGrace{10000};
 constexpr int kNotThere = 1;
 // And for a WAL file whose name is archived with other bytes.
 constexpr int kArchivedOtherwise = 45;
-// Enough for about two million WAL files.
 constexpr std::size_t kLongestList = std::size_t{256} << 20U;
+// A folder holds 4 GiB of WAL. So many are listed by one program.
+constexpr std::size_t kSmallArchive = 16;
+// The timeline, and the upper half of the position.
+constexpr std::size_t kFolderNameLength = 16;
+// The caller ends a backup whose WAL stands still. One behind a long queue may wait for hours.
+constexpr const char* kAwaitQueuedWal = "--archive-timeout=14400";
 
 // pgBackRest accepts neither "Z" nor a time without seconds.
 std::string pgbackrest_target(const model::RestoreTarget& target) {
@@ -151,11 +159,44 @@ model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
   // The lowest compression level, because it costs CPU time on the primary.
   append(order.argv,
          {"--pg1-path=" + place_.data_directory, "--compress-level=1", "archive-push", file});
+  order.is_long = true;
   if (auto done = make_directories(place_.locks); !done) return done;
   const auto pushed = shell_.run({.node = place_.node}, order, deadline);
   if (pushed && pushed->exit_status == kArchivedOtherwise && has_same_wal(cluster, file, deadline))
     return {};
   return model::without_value(judge(pushed, order));
+}
+
+// pgBackRest looks for more files beside the one that it is given, as in pg_wal, and pushes them in
+// the background. They must lie in what it takes for the data directory, of which it reads only
+// global/pg_control. Each later call only waits for its file. Notes of earlier calls go: the
+// repository may have been emptied since.
+std::size_t PgBackRest::push_together(const model::SystemIdentifier& cluster,
+                                      const std::string& directory,
+                                      std::span<const std::string> names, const OnPushed& on_pushed,
+                                      const Deadline& deadline) {
+  const std::filesystem::path spool = place_.locks + "/pushing";
+  const auto batch = spool / "wal";
+  if (!remove_tree(spool) || !make_directories(batch / "archive_status")) return 0;
+  std::error_code failure;
+  std::filesystem::create_directory_symlink(place_.data_directory + "/global", spool / "global",
+                                            failure);
+  for (const auto& name : names) {
+    std::filesystem::create_symlink(std::filesystem::path(directory) / name, batch / name, failure);
+    if (failure || !std::ofstream(batch / "archive_status" / (name + ".ready"))) return 0;
+  }
+  std::size_t pushed = 0;
+  for (; pushed < names.size(); ++pushed) {
+    Command order{.argv = command(cluster)};
+    append(order.argv,
+           {"--pg1-path=" + spool.string(), "--compress-level=1", "--archive-async",
+            "--spool-path=" + spool.string(), fmt::format("--process-max={}", kWalProcesses),
+            "archive-push", batch / names[pushed]});
+    if (!run(order, deadline)) break;
+    on_pushed(names[pushed]);
+    deadline.note_progress();
+  }
+  return pushed;
 }
 
 // After a failover both primaries push the last file of the former one.
@@ -207,32 +248,86 @@ model::Result<model::StoredBackups> PgBackRest::list(const model::SystemIdentifi
   return backups;
 }
 
-model::Result<std::vector<model::ArchivedWal>> PgBackRest::wal(
-    const model::SystemIdentifier& cluster, const Deadline& deadline) {
+model::Result<WalListing> PgBackRest::wal(const model::SystemIdentifier& cluster, model::Lsn since,
+                                          const Deadline& deadline) {
   const auto part = archive_of(cluster, deadline);
   if (!part) return std::unexpected(part.error());
-  if (part->empty()) return std::vector<model::ArchivedWal>{};
-  const auto files = files_under("archive/" + to_string(cluster) + "/" + *part, deadline);
-  if (!files) return std::unexpected(files.error());
-  return parse_archive(*files);
+  if (part->empty()) return WalListing{};
+  const auto texts = listings_of("archive/" + to_string(cluster) + "/" + *part, since, deadline);
+  if (!texts) return std::unexpected(texts.error());
+  WalListing listing{.is_whole = texts->size() == 1};
+  for (const auto& text : *texts)
+    std::ranges::move(parse_archive(text), std::back_inserter(listing.files));
+  return listing;
 }
 
-model::Result<std::string> PgBackRest::files_under(const std::string& path,
-                                                   const Deadline& deadline) const {
-  const Command order{.argv = {"pgbackrest", "--config=" + place_.options, "--output=json",
-                               "--recurse", "repo-ls", path},
-                      .output_limit = kLongestList};
+// Of a small archive there is one. Otherwise there is one of its top, and one of each wanted
+// folder.
+model::Result<std::vector<std::string>> PgBackRest::listings_of(const std::string& archive,
+                                                                model::Lsn since,
+                                                                const Deadline& deadline) const {
+  auto top = files_in(archive, false, deadline);
+  if (!top) return std::unexpected(top.error());
+  auto folders = folders_in(*top);
+  std::erase_if(folders, [](const std::string& name) { return name.size() != kFolderNameLength; });
+  if (folders.size() <= kSmallArchive) {
+    if (!folders.empty()) top = files_in(archive, true, deadline);
+    if (!top) return std::unexpected(top.error());
+    return std::vector{*std::move(top)};
+  }
+  std::erase_if(folders, [&, newest = folders.back()](const std::string& name) {
+    return name != newest &&
+           model::parse_hex(name.substr(kFolderNameLength / 2)) < since.bytes >> 32U;
+  });
+  std::vector texts{*std::move(top)};
+  ThreadRunner runner;
+  for (std::span left(folders); !left.empty();) {
+    const auto some = left.first(std::min<std::size_t>(kWalProcesses, left.size()));
+    for (auto& text : at_once(runner, some, [&](const std::string& name) {
+           return files_in(archive + "/" + name, false, deadline);
+         })) {
+      if (!text) return std::unexpected(text.error());
+      texts.push_back(*std::move(text));
+    }
+    left = left.subspan(some.size());
+    deadline.note_progress();
+  }
+  return texts;
+}
+
+model::Result<std::string> PgBackRest::files_in(const std::string& path, bool recurse,
+                                                const Deadline& deadline) const {
+  Command order{
+      .argv = {"pgbackrest", "--config=" + place_.options, "--output=json", "repo-ls", path},
+      .output_limit = kLongestList};
+  if (recurse) order.argv.emplace_back("--recurse");
   auto listing = run(order, deadline);
   if (!listing) return std::unexpected(listing.error());
   if (!listing->truncated) return std::move(listing->output);
   return std::unexpected(
-      model::Error{.what = "the repository has too many WAL files to list", .node = place_.node});
+      model::Error{.what = "the repository has too many files in " + path, .node = place_.node});
 }
 
+// Below "archive" each cluster has a folder, and there each major version.
 model::Result<std::map<std::string, Arrivals>> PgBackRest::arrivals(const Deadline& deadline) {
-  const auto files = files_under("archive", deadline);
-  if (!files) return std::unexpected(files.error());
-  return arrivals_in(*files);
+  std::map<std::string, Arrivals> clusters;
+  const auto top = files_in("archive", false, deadline);
+  if (!top) return std::unexpected(top.error());
+  for (const auto& cluster : folders_in(*top)) {
+    const auto own = files_in("archive/" + cluster, false, deadline);
+    if (!own) return std::unexpected(own.error());
+    Arrivals& last = clusters[cluster] = arrivals_in(*own);
+    for (const auto& part : folders_in(*own)) {
+      const auto texts =
+          listings_of(fmt::format("archive/{}/{}", cluster, part), model::kLastLsn, deadline);
+      if (!texts) return std::unexpected(texts.error());
+      for (const auto& text : *texts) {
+        const auto came = arrivals_in(text);
+        last = {std::max(last.of_wal, came.of_wal), std::max(last.of_any, came.of_any)};
+      }
+    }
+  }
+  return clusters;
 }
 
 model::Result<std::vector<model::StoredCluster>> PgBackRest::clusters(const Deadline& deadline) {
@@ -245,10 +340,11 @@ model::Result<std::vector<model::StoredCluster>> PgBackRest::clusters(const Dead
 
 Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
                                 const BackupOrder& order) const {
-  Command backup{.argv = command(cluster), .to_end = kBackupExitGrace};
+  Command backup{.argv = command(cluster), .to_end = kBackupExitGrace, .is_long = true};
   append(backup.argv, own_server());
   if (order.primary != nullptr) append(backup.argv, primary_of(*order.primary));
-  append(backup.argv, {"--type=" + kind_of(order), "--log-level-console=detail", "backup"});
+  append(backup.argv,
+         {"--type=" + kind_of(order), "--log-level-console=detail", kAwaitQueuedWal, "backup"});
   return backup;
 }
 
@@ -271,8 +367,8 @@ model::Result<void> PgBackRest::make(const model::SystemIdentifier& cluster,
   const auto options = read_file(place_.options).value_or("");
   auto backup = option_in(options, "repo1-host").empty() ? backup_here(cluster, order)
                                                          : backup_by_host(cluster, order, options);
-  backup.on_output_line = [&](std::string_view line) {
-    if (const auto percent = percent_in(line)) order.on_progress(*percent);
+  backup.on_output_line = [&, progress = BackupProgress{}](std::string_view line) mutable {
+    if (add_file_in(line, progress)) order.on_progress(progress);
   };
   return model::without_value(run(backup, deadline));
 }
@@ -303,13 +399,13 @@ model::Result<std::optional<std::string>> PgBackRest::read(const model::SystemId
 
 model::Result<void> PgBackRest::restore(const model::SystemIdentifier& cluster,
                                         const RestoreOrder& order, const Deadline& deadline) {
-  Command copy{.argv = command(cluster), .to_end = kBackupExitGrace};
+  Command copy{.argv = command(cluster), .to_end = kBackupExitGrace, .is_long = true};
   append(copy.argv, {"--pg1-path=" + order.directory, "--set=" + order.backup});
   append(copy.argv, restore_options(order));
   if (order.processes > 0) copy.argv.push_back(fmt::format("--process-max={}", order.processes));
   copy.argv.emplace_back("restore");
-  copy.on_output_line = [&](std::string_view line) {
-    if (const auto percent = percent_in(line)) order.on_progress(*percent);
+  copy.on_output_line = [&, progress = BackupProgress{}](std::string_view line) mutable {
+    if (add_file_in(line, progress)) order.on_progress(progress);
   };
   return model::without_value(run(copy, deadline));
 }
@@ -339,11 +435,24 @@ std::optional<RemoteBackupRequest> question_in(std::string_view command) {
   return RemoteBackupRequest{.about = std::string(*about), .process = process};
 }
 
-std::optional<int> percent_in(std::string_view line) {
+// The size stands before the percentage, and may follow the file's place in a bundle.
+bool add_file_in(std::string_view line, BackupProgress& progress) {
+  constexpr std::string_view kUnits = "BKMGT";
   const auto end = line.find("%) ");
   const auto comma = line.rfind(", ", end);
-  if (end == std::string_view::npos || comma == std::string_view::npos) return std::nullopt;
-  return model::leading_number<int>(line.substr(comma + 2));
+  if (end == std::string_view::npos || comma == std::string_view::npos || comma == 0) return false;
+  const auto percent = model::leading_number<double>(line.substr(comma + 2));
+  if (!percent || !(*percent >= 0 && *percent <= 100)) return false;
+  const auto size = line.substr(line.find_last_of("( ", comma - 1) + 1);
+  const auto unit = kUnits.find(size.at(size.find_first_not_of("0123456789.")));
+  if (const auto number = model::leading_number<double>(size);
+      number && *number >= 0 && *number < 1e4 && unit != std::string_view::npos)
+    progress.bytes += static_cast<std::uint64_t>(std::ldexp(*number, 10 * static_cast<int>(unit)));
+  progress.percent = static_cast<int>(*percent);
+  if (*percent >= 0.1)
+    progress.total =
+        static_cast<std::uint64_t>(static_cast<double>(progress.bytes) * 100 / *percent);
+  return true;
 }
 
 }  // namespace pgmahout::ports::local

@@ -55,8 +55,13 @@ class PgBackRest : public Backups {
 
   [[nodiscard]] model::Result<void> catch_up(const model::SystemIdentifier& cluster,
                                              const Deadline& deadline) override;
-  [[nodiscard]] model::Result<std::vector<model::ArchivedWal>> wal(
-      const model::SystemIdentifier& cluster, const Deadline& deadline) override;
+  [[nodiscard]] std::size_t push_together(const model::SystemIdentifier& cluster,
+                                          const std::string& directory,
+                                          std::span<const std::string> names,
+                                          const OnPushed& on_pushed,
+                                          const Deadline& deadline) override;
+  [[nodiscard]] model::Result<WalListing> wal(const model::SystemIdentifier& cluster,
+                                              model::Lsn since, const Deadline& deadline) override;
   [[nodiscard]] model::Result<std::vector<model::StoredCluster>> clusters(
       const Deadline& deadline) override;
   [[nodiscard]] model::Result<std::map<std::string, Arrivals>> arrivals(
@@ -79,8 +84,11 @@ class PgBackRest : public Backups {
                                                 const Deadline& deadline);
   [[nodiscard]] model::Result<std::string> archive_of(const model::SystemIdentifier& cluster,
                                                       const Deadline& deadline);
-  [[nodiscard]] model::Result<std::string> files_under(const std::string& path,
-                                                       const Deadline& deadline) const;
+  [[nodiscard]] model::Result<std::string> files_in(const std::string& path, bool recurse,
+                                                    const Deadline& deadline) const;
+  [[nodiscard]] model::Result<std::vector<std::string>> listings_of(const std::string& archive,
+                                                                    model::Lsn since,
+                                                                    const Deadline& deadline) const;
   [[nodiscard]] std::vector<std::string> command(const model::SystemIdentifier& cluster) const;
   [[nodiscard]] Command backup_here(const model::SystemIdentifier& cluster,
                                     const BackupOrder& order) const;
@@ -109,8 +117,11 @@ class PgBackRest : public Backups {
 /// The clusters that have a backup, from the output of "info" for all stanzas.
 [[nodiscard]] std::vector<model::StoredCluster> clusters_in(const std::string& text);
 
-/// The same as Backups::arrivals(), from the output of "repo-ls" for all archives.
-[[nodiscard]] std::map<std::string, Arrivals> arrivals_in(const std::string& text);
+/// When the last of the files in the output of "repo-ls" arrived.
+[[nodiscard]] Arrivals arrivals_in(const std::string& text);
+
+/// The directories in the output of "repo-ls", sorted.
+[[nodiscard]] std::vector<std::string> folders_in(const std::string& text);
 
 /// The id of the newest archive in the output of "info", e.g. "15-1".
 [[nodiscard]] std::string newest_part_in(const std::string& text);
@@ -118,9 +129,12 @@ class PgBackRest : public Backups {
 /// Parses the command of an SSH login as a pgBackRest request; nullopt for any other command.
 [[nodiscard]] std::optional<RemoteBackupRequest> question_in(std::string_view command);
 
-/// The percentage in a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ...";
-/// nullopt for other lines.
-[[nodiscard]] std::optional<int> percent_in(std::string_view line);
+/// Adds the file of a line like "... backup file base/1/1255 (608KB, 12.34%) checksum ...". False
+/// for other lines.
+[[nodiscard]] bool add_file_in(std::string_view line, BackupProgress& progress);
+
+/// How many files pgBackRest sends or fetches at a time. Most of their time is the store's latency.
+inline constexpr int kWalProcesses = 8;
 
 /// explain_failure() says this if two hosts cannot talk to each other.
 inline constexpr const char* kOtherVersion = "the hosts have different versions of pgBackRest";

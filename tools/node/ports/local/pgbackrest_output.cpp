@@ -212,18 +212,26 @@ std::vector<model::StoredCluster> clusters_in(const std::string& text) {
   return clusters;
 }
 
-std::map<std::string, Arrivals> arrivals_in(const std::string& text) {
-  std::map<std::string, Arrivals> clusters;
+Arrivals arrivals_in(const std::string& text) {
+  Arrivals last;
   const auto document = model::parse_json(in_ascii(text));
-  if (!document.is_object()) return clusters;
+  if (!document.is_object()) return last;
   for (const auto& [path, file] : document.items()) {
-    const auto came = model::field<std::int64_t>(file, "time", 0);
-    if (came == 0) continue;  // a directory
-    auto& last = clusters[path.substr(0, path.find('/'))];
+    const auto came = model::field<std::int64_t>(file, "time", 0);  // a directory has none
     last.of_any = std::max(last.of_any, came);
     if (is_wal(path.substr(path.rfind('/') + 1))) last.of_wal = std::max(last.of_wal, came);
   }
-  return clusters;
+  return last;
+}
+
+std::vector<std::string> folders_in(const std::string& text) {
+  std::vector<std::string> folders;
+  const auto document = model::parse_json(in_ascii(text));
+  if (!document.is_object()) return folders;
+  for (const auto& [path, file] : document.items())
+    if (path != "." && model::field<std::string>(file, "type", "") == "path")
+      folders.push_back(path);
+  return folders;
 }
 
 // Each major version of PostgreSQL has its own archive, and the newest is listed last.

@@ -59,8 +59,9 @@ bool SystemdServer::ends_within(const Deadline& deadline) {
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): the C library of EL 9 has no wrapper
   const FileDescriptor process(static_cast<int>(syscall(SYS_pidfd_open, *pid, 0)));
   pollfd entry{.fd = process.get(), .events = POLLIN, .revents = 0};
-  if (process.is_open() &&
-      poll(&entry, 1, static_cast<int>(in_real_time(deadline.remaining()).count())) > 0)
+  // A watched deadline looks for progress only while it is asked.
+  const auto first = std::min(deadline.remaining(), Duration{1000});
+  if (process.is_open() && poll(&entry, 1, static_cast<int>(in_real_time(first).count())) > 0)
     return true;
   return wait_until([&] { return !postmaster(); }, deadline, kProcessPoll);
 }
@@ -84,6 +85,11 @@ std::optional<ServerProcess> SystemdServer::replayer() {
         title.contains(": startup ") || title.ends_with(": startup"))
       return describe_process(child);
   return std::nullopt;
+}
+
+WorkMarks SystemdServer::work_marks() {
+  const auto pid = postmaster();
+  return pid ? work_marks_of(*pid) : WorkMarks{};
 }
 
 // Such a backend is not in pg_stat_activity yet. Only its title names its role.

@@ -31,6 +31,7 @@ class SystemdServer : public LocalServer {
   [[nodiscard]] bool ends_within(const Deadline& deadline) override;
   [[nodiscard]] bool is_held() override;
   [[nodiscard]] std::optional<ServerProcess> replayer() override;
+  [[nodiscard]] WorkMarks work_marks() override;
   [[nodiscard]] std::vector<ServerProcess> waiting_logins() override;
   void end_backend(int pid) override;
   [[nodiscard]] std::int64_t wal_activity() override;
