@@ -56,6 +56,7 @@ class FailoverRun {
   [[nodiscard]] bool is_waited_for(const model::NodeState& each) const;
   [[nodiscard]] model::NodeState with_former_primary(model::NodeState state) const;
   [[nodiscard]] decide::FailoverDecision decide(const model::Observation& seen) const;
+  void note_whom_they_follow(const model::Observation& locked);
   [[nodiscard]] model::Result<bool> is_done_already();
   [[nodiscard]] model::Error refusal(const std::string& reason) const;
   [[nodiscard]] model::Result<void> replace();
@@ -215,9 +216,21 @@ decide::FailoverDecision FailoverRun::decide(const model::Observation& seen) con
                                  settings::hearing_age(timers_).count());
 }
 
+// The previous holder of the lock may have sent the standbys to its winner. A freeze must remember
+// that one, or giving up would send them back to the primary before it.
+void FailoverRun::note_whom_they_follow(const model::Observation& locked) {
+  for (auto& each : seen_.nodes) {
+    const auto& now = locked.at(each.id).server;
+    if (!each.server || !now || now->frozen || !standbys_.takes_part(each.id)) continue;
+    each.server->follows = now->follows;
+    each.server->follows_host = now->follows_host;
+  }
+}
+
 // The previous holder of the failover lock may have finished the job.
 model::Result<bool> FailoverRun::is_done_already() {
   const auto now = observe_locked();
+  note_whom_they_follow(now);
   const auto again = decide(now);
   if (again.action == decide::FailoverAction::replace) return false;
   context_.log.info("decision: {}", again.reason);
