@@ -7,7 +7,7 @@ import pytest
 from drawlib import faults, judge, objects
 from drawlib.faults import Fault
 from failoverlib import told
-from failoverlib.cluster import AS_POSTGRES, LEDGER_PASSWORD, run, wait_for
+from failoverlib.cluster import AS_POSTGRES, LEDGER_PASSWORD, STACK, run, wait_for
 from failoverlib.operations import REFUSED, expect, pgmahout
 from steps import played
 
@@ -64,6 +64,24 @@ def test_helper_is_restarted(cluster, tmp_path, script):
         told.expect_kept(trial, started)
 
     passes(cluster, tmp_path, helper_fails)
+
+
+@pytest.mark.skipif(STACK != "patroni", reason="needs Patroni")
+def test_patroni_whose_loop_hangs_is_started_anew(cluster, tmp_path):
+    def its_sessions_are_suspended(trial):
+        standby = trial.standbys[0]
+
+        def patroni():
+            return cluster.on(standby, "systemctl", "show", "-P", "MainPID", cluster.unit)
+
+        before = patroni()
+        sessions = cluster.sql(standby, "SELECT string_agg(pid::text, ' ') FROM pg_stat_activity WHERE application_name = 'Patroni heartbeat'")
+        trial.fault("the session of Patroni's loop hangs", on(trial, [standby], f"kill -STOP {sessions}"))
+        expect(trial, wait_for(lambda: patroni() not in (before, "0"), 120, 2), "Patroni was left hanging")
+        expect(trial, cluster.try_on(standby, "ps", "-o", "state=", "-p", sessions) == "T", "the server was restarted")
+        cluster.try_on(standby, "kill", "-CONT", sessions)
+
+    assert max(passes(cluster, tmp_path, its_sessions_are_suspended).gap_by_route.values()) < 5
 
 
 def test_hung_pooler_is_reported_and_turns_the_balancer_away(cluster, tmp_path):

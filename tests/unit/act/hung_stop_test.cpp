@@ -1,10 +1,9 @@
-#include "node/act/patroni/hung_stop.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
 #include "fake_node.hpp"
+#include "node/act/patroni/hung_patroni.hpp"
 
 using namespace pgmahout;
 
@@ -19,7 +18,7 @@ struct WatchedPatroni : FakeNode {
   /// How often the guard has killed something after so many more seconds.
   std::ptrdiff_t kills_after(int seconds) {
     const auto period = own.deadline.within(std::chrono::seconds{seconds});
-    for (; !period.over(); period.sleep(act::patroni::kHungStopInterval)) watch.poll();
+    for (; !period.over(); period.sleep(act::patroni::kHungPatroniInterval)) watch.poll();
     return std::ranges::count_if(shell.lines,
                                  [](const std::string& line) { return line.contains("kill"); });
   }

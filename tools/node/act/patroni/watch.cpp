@@ -12,7 +12,7 @@
 #include "node/act/network/connections.hpp"
 #include "node/act/network/lost_hosts.hpp"
 #include "node/act/patroni/api.hpp"
-#include "node/act/patroni/hung_stop.hpp"
+#include "node/act/patroni/hung_patroni.hpp"
 #include "node/act/patroni/service.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/poll_until_stopped.hpp"
@@ -244,11 +244,14 @@ model::Result<void> watch(const Context& context, ports::Echo& echo,
   DiskWatch disk(context, *timers, last_observation, give_up_key);
   ReplayWatch replay(context, last_observation);
   HungStopWatch hung_stop(context);
+  HungLoopWatch hung_loop(context);
   context.log.info("watching {}", context.layout.postgresql_service);
-  context.runner.run({[&] { poll_until_stopped(keys, context.deadline, kLeaderKeyInterval); },
-                      [&] { server_watch.run(); }, [&] { disk.run(); }, [&] { replay.run(); },
-                      [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); },
-                      [&] { poll_until_stopped(hung_stop, context.deadline, kHungStopInterval); }});
+  context.runner.run(
+      {[&] { poll_until_stopped(keys, context.deadline, kLeaderKeyInterval); },
+       [&] { server_watch.run(); }, [&] { disk.run(); }, [&] { replay.run(); },
+       [&] { poll_until_stopped(lease, context.deadline, kWatchInterval); },
+       [&] { poll_until_stopped(hung_stop, context.deadline, kHungPatroniInterval); },
+       [&] { poll_until_stopped(hung_loop, context.deadline, kHungPatroniInterval); }});
   return {};
 }
 
