@@ -3,11 +3,12 @@
 import re
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 
 import pytest
 from drawlib import objects
 from failoverlib import kinds, told
-from failoverlib.cluster import HANGS, wait_for
+from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
 from failoverlib.operations import expect, pgmahout
 from failoverlib.throttles import MB, in_background, slow_link, slow_process
 from load import set_on, steady_writes, table_of
@@ -67,21 +68,61 @@ def test_a_rewind_keeps_its_slot(cluster, play):
     play(writes_go_on)
 
 
-def test_a_copy_survives_a_break_of_the_controllers_link(cluster, play):
+@contextmanager
+def being_copied(trial, standby):
+    cluster = trial.cluster
+    with table_of(cluster, 160), ThreadPoolExecutor() as pool:
+        stop(trial, standby)
+        clone = pool.submit(pgmahout, cluster, "clone", standby, "--replace", "--max-rate", "4M", "--yes", seconds=600)
+        expect_work(trial, standby, "copying")
+        yield
+        expect(trial, clone.result().code == 0 and "copied" in clone.result().said, clone.result().said)
+
+
+def cut_off_for_a_while(trial, name):
+    trial.fault(f"{name} is cut off", lambda: trial.cluster.lab("partition", name))
+    time.sleep(25)
+    trial.cluster.lab("heal")
+
+
+@pytest.mark.parametrize("whose", ["controller", "node"])
+def test_a_copy_survives_a_break_of_a_link(cluster, play, whose):
     def link_breaks(trial):
         standby = trial.standbys[0]
-        with table_of(cluster, 160), ThreadPoolExecutor() as pool:
-            stop(trial, standby)
-            clone = pool.submit(pgmahout, cluster, "clone", standby, "--replace", "--max-rate", "4M", "--yes", seconds=600)
-            expect_work(trial, standby, "copying")
+        with being_copied(trial, standby):
             before = copier(cluster, standby)
-            trial.note("the controller is cut off")
-            cluster.lab("partition", "controller")
-            time.sleep(25)
-            cluster.lab("heal")
+            cut_off_for_a_while(trial, standby if whose == "node" else whose)
+            time.sleep(3)
             expect(trial, before and copier(cluster, standby) == before, "the copy has ended")
-            expect(trial, clone.result().code == 0 and "copied" in clone.result().said, clone.result().said)
     play(link_breaks)
+
+
+def test_a_rewind_survives_a_break_of_its_link(cluster, play):
+    def link_breaks(trial):
+        old = trial.primary
+        trial.power_off(old)
+        trial.wait_for_writes()
+        with table_of(cluster, 150), slow_link(cluster, cluster.primary(), 10 * MB):
+            trial.boot(old)
+            expect_work(trial, old, "rewinding")
+            cut_off_for_a_while(trial, old)
+            expect(trial, wait_for(lambda: "rejoined" in cluster.journal(old)[-1], HANGS, 2), "it does not rejoin")
+            expect(trial, cluster.journal(old)[-1].get("rejoined") == "rewind", f"{cluster.journal(old)[-1]}")
+    play(link_breaks)
+
+
+def test_a_copy_confirms_no_commit(cluster, play):
+    """It flushes each WAL file that is finished, but no failover could use that."""
+    def only_the_copy_receives_wal(trial):
+        standby, other = trial.standbys
+        with being_copied(trial, standby):
+            receiver = cluster.sql(other, "SELECT pid FROM pg_stat_wal_receiver")
+            trial.fault(f"{other} receives nothing", lambda: cluster.on(other, "kill", "-STOP", receiver))
+            with in_background(lambda: cluster.sql(trial.primary, "SELECT pg_switch_wal()"), 1):
+                said = cluster.try_on(trial.primary, *AS_POSTGRES, "timeout", "5", "psql", "-Xc", "COMMENT ON TABLE bulk IS 'alone'")
+                cluster.on(other, "kill", "-CONT", receiver)
+            expect(trial, not said, "the commit was confirmed")
+    play(only_the_copy_receives_wal)
 
 
 def test_an_automatic_copy_leaves_half_of_the_link(cluster, play):

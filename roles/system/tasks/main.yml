@@ -3,6 +3,16 @@
   ansible.builtin.include_tasks: logind.yml
   when: system_files_known[__system_logind_conf].checksum | default('') != __system_logind | hash('sha1')
 
+# A kernel without huge pages lacks the file.
+- name: Read how many huge pages the kernel may gather
+  ansible.builtin.slurp:
+    src: /proc/sys/vm/nr_overcommit_hugepages
+  register: __system_present_ceiling
+  failed_when: false
+  when:
+    - __system_wants_huge_pages | bool
+    - not __system_is_container | bool
+
 - name: Set the kernel's parameters
   ansible.posix.sysctl:
     name: "{{ item.key }}"

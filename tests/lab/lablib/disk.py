@@ -19,7 +19,10 @@ from lablib.lab import Lab
 from lablib.mounts import below, is_mounted, share, unmount_below, wait_loops_free
 from lablib.shell import run
 
-DISK_BYTES = 20 << 30
+# Large disks compress, so three copies of a database fit on a machine that has no room for one.
+_IS_LARGE = os.environ.get("PGMAHOUT_LAB_DISKS") == "large"
+DISK_BYTES = (100 if _IS_LARGE else 20) << 30
+_OPTIONS = "loop,noatime,compress-force=lzo,discard=async" if _IS_LARGE else "loop,noatime"
 _FILLER = "filler"
 _HANGS = "hangs"
 _RESERVE = "reserve"
@@ -35,7 +38,7 @@ def prepare(lab: Lab) -> None:
         _format(image)
         shared(lab).mkdir()
     if not is_mounted(shared(lab)):
-        run(["mount", "-o", "loop,noatime", image, shared(lab)])
+        run(["mount", "-o", _OPTIONS, image, shared(lab)])
 
 
 def shared(lab: Lab) -> Path:
@@ -54,6 +57,9 @@ def thaw_all(lab: Lab) -> None:
 def _format(image: Path) -> None:
     with image.open("wb") as handle:
         handle.truncate(DISK_BYTES)
+    if _IS_LARGE:
+        run(["mkfs.btrfs", "--quiet", "--metadata", "single", image])
+        return
     # No reserved blocks: full means full for every user, root too.
     run(["mkfs.ext4", "-q", "-m", "0", "-E", "lazy_itable_init=1,lazy_journal_init=1,nodiscard",
          image])
@@ -91,7 +97,7 @@ def mount(lab: Lab, host: Host, images: Images) -> None:
     for path in (disk, root(lab, host)):
         path.mkdir(exist_ok=True)
     if not is_mounted(disk):
-        run(["mount", "-o", "loop,noatime", lab.dir(host) / "disk.img", disk])
+        run(["mount", "-o", _OPTIONS, lab.dir(host) / "disk.img", disk])
     for name in ("upper", "work"):
         (disk / name).mkdir(exist_ok=True)
     if not is_mounted(root(lab, host)):

@@ -268,6 +268,7 @@ class FakeNode {
     std::vector<std::string> ordered;            ///< each ALTER SYSTEM and CHECKPOINT
     int states_asked = 0;                        ///< how often the whole state was read
     std::optional<pgmahout::model::Error> pooler_fails;  ///< how a login at PgBouncer fails
+    std::size_t copies = 0;  ///< sessions of pg_basebackup and pg_rewind
     int logins = 0;
     bool passwords_fail = false;  ///< only the local socket lets us in
     bool crowded = false;         ///< clients hold nearly all connections
@@ -292,6 +293,8 @@ class FakeNode {
         if (query.text.find("pg_stat_replication") != std::string::npos)
           for (const auto& [name, time] : owner_.replies)
             rows.rows.push_back({name, time, "0/3000000", "f"});
+        else if (query.text.contains("application_name IN ($2, $3)"))
+          rows.rows.resize(owner_.copies);
         else if (query.text.find("pg_postmaster_start_time()))") != std::string::npos)
           rows.rows.push_back({owner_.uptime_ms});
         else if (query.text.find("pg_try_advisory_lock") != std::string::npos)

@@ -91,6 +91,31 @@ TEST_CASE("a silent host is reported after the deadtime, and again when it is ba
   CHECK(world.node.shell.lines.size() == 6);
 }
 
+TEST_CASE("the primary keeps its connections to a lost host until that one's copy has ended") {
+  World world;
+  world.node.sql.copies = 2;
+  world.look_for(Duration{1000});
+  world.echo.dark = {kFirst};
+  world.look_for(Duration{10000});
+  CHECK(world.watchdog.told == ResolvedFacts{"1 lost"});
+  CHECK(world.node.shell.lines.empty());
+  world.node.sql.copies = 0;
+  world.look_for(Duration{10000});
+  CHECK(world.node.shell.lines.size() == 1);
+}
+
+TEST_CASE("a node without a running server keeps its connections only while it hears nobody") {
+  World world;
+  world.node.server.runs = false;
+  world.look_for(Duration{1000});
+  world.echo.dark = {kFirst, kSecond};
+  world.look_for(Duration{10000});
+  CHECK(world.node.shell.lines.empty());
+  world.echo.dark = {kFirst};
+  world.look_for(Duration{10000});
+  CHECK(world.node.shell.lines == ResolvedFacts{"sudo -n /bin/ss -K dst " + std::string(kFirst)});
+}
+
 TEST_CASE("the next leader notices first, the others within a second") {
   const auto noticed_after = [](std::size_t self) {
     World world(self);

@@ -28,14 +28,14 @@ bool read_number(std::string_view& rest, std::uint64_t& number) {
 }  // namespace
 
 std::vector<std::string> base_backup_argv(const Context& context, const BaseBackup& backup) {
-  std::vector<std::string> argv{context.layout.postgresql_bin + "/pg_basebackup",
-                                "--dbname=" + conninfo_for_long_work(context, backup.primary),
-                                "--pgdata=" + backup.directory, "--wal-method=stream",
-                                "--slot=" + context.self.slot_name, "--checkpoint=fast",
-                                "--no-password", "--progress",
-                                // At this interval the WAL streamer checks that its parent lives,
-                                // so a killed copy frees its slot within a second.
-                                "--status-interval=1"};
+  std::vector<std::string> argv{
+      context.layout.postgresql_bin + "/pg_basebackup",
+      "--dbname=" + conninfo_for_long_work(context, backup.primary, kCopyName),
+      "--pgdata=" + backup.directory, "--wal-method=stream", "--slot=" + context.self.slot_name,
+      "--checkpoint=fast", "--no-password", "--progress",
+      // At this interval the WAL streamer checks that its parent lives,
+      // so a killed copy frees its slot within a second.
+      "--status-interval=1"};
   if (!backup.max_rate.empty()) argv.push_back("--max-rate=" + backup.max_rate);
   for (const auto& [from, to] : backup.tablespaces)
     if (from != to)

@@ -9,6 +9,7 @@
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
+#include "node/act/replication/conninfo.hpp"
 
 namespace pgmahout::act {
 
@@ -19,6 +20,7 @@ using decide::NeighbourStep;
 constexpr ports::Duration kFinalCheckTimeout{500};
 constexpr ports::Duration kWatchdogReportTimeout{500};
 constexpr ports::Duration kDisconnectTimeout{1000};
+constexpr ports::Duration kCopyQuestionTimeout{500};
 constexpr ports::Duration kMinDisconnectInterval{1000};
 constexpr ports::Duration kMaxDisconnectInterval{60000};
 // The longest delay in ms between the reports of two consecutive nodes, and between the first and
@@ -109,6 +111,23 @@ void HostWatch::confirm_lost(const model::Node& node) {
         fmt::format("{} has not answered for {} ms", node.name, silence_of(node.id).count()));
 }
 
+// A copy or a rewind of hours is worth more than connections that no failover waits for:
+// - A node that copies has no server. If it hears nobody, it takes no part in a failover.
+// - On the primary, Pgpool-II reads nothing from a node that copies.
+bool HostWatch::may_copy_with(const model::Node& node) const {
+  if (!context_.server.postmaster())
+    return std::ranges::all_of(peers(context_), [&](const model::Node* peer) {
+      return !heard_.contains(peer->id) || silence_of(peer->id) >= patience_ / 2;
+    });
+  if (context_.server.has_standby_signal()) return false;
+  const auto copies =
+      ask_own_server(within(context_, kCopyQuestionTimeout),
+                     {"SELECT 1 FROM pg_stat_activity"
+                      " WHERE host(client_addr) = host($1::inet) AND application_name IN ($2, $3)",
+                      {node.address, kCopyName, kRewindName}});
+  return copies && !copies->rows.empty();
+}
+
 // Repeated, because a session that began before Pgpool-II detached the node keeps connecting to it.
 // When the node returns, that session marks it as up without telling any other process
 // (new_connection in pool_connection_pool.c).
@@ -117,6 +136,7 @@ void HostWatch::disconnect(const model::Node& node) {
                    .first->second;
   if (!next.is_due(now())) return;
   next.failed(now());
+  if (may_copy_with(node)) return;
   const auto done = end_connections(within(context_, kDisconnectTimeout), node);
   if (!done)
     context_.log.warn("cannot close the connections to {}: {}", node.name, to_string(done.error()));

@@ -15,7 +15,7 @@ namespace pgmahout::act {
 /// Pings the other hosts and reports a host to the local watchdog once it has been silent for
 /// wd_heartbeat_deadtime, accurate to a tenth of a second. Pgpool-II's own life check, which counts
 /// whole seconds from an arbitrary moment, keeps running as a fallback. Connections to the lost
-/// host are killed, since no answer will come.
+/// host are killed, since no answer will come, unless a copy may be among them.
 ///
 /// The nodes report one after the other, the next leader first. A watchdog that loses its leader
 /// waits a second, then stands for election and waits for all votes. A watchdog still in that first
@@ -38,6 +38,7 @@ class HostWatch {
   void confirm_lost(const model::Node& node);
   void report_to_watchdog(const model::Node& node, bool alive, const std::string& message);
   void disconnect(const model::Node& node);
+  [[nodiscard]] bool may_copy_with(const model::Node& node) const;
   [[nodiscard]] ports::Duration silence_of(int node) const;
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 

@@ -55,11 +55,13 @@ std::string primary_conninfo_of(const Context& context, const model::Node& stand
 
 // The user timeout outlasts the kernel's tcp_retries2 and the keepalives, on both sides. The local
 // disk may stall for longer than wal_sender_timeout.
-std::string conninfo_for_long_work(const Context& context, const model::Node& primary) {
+std::string conninfo_for_long_work(const Context& context, const model::Node& primary,
+                                   std::string_view name) {
   return primary_conninfo(context, primary) +
          fmt::format(
-             " tcp_user_timeout={0} options='-c wal_sender_timeout=0 -c tcp_user_timeout={0}'",
-             agent::kLongestBreak.count());
+             " application_name={1} tcp_user_timeout={0}"
+             " options='-c wal_sender_timeout=0 -c tcp_user_timeout={0}'",
+             agent::kLongestBreak.count(), name);
 }
 
 std::string superuser_conninfo(const Context& context, const model::Node& primary) {
@@ -68,7 +70,9 @@ std::string superuser_conninfo(const Context& context, const model::Node& primar
                      conninfo_value(target.host), target.port, conninfo_value(target.user),
                      conninfo_value(target.database), conninfo_value(target.passfile),
                      patience_of(context)) +
-         verified(context) + fmt::format(" tcp_user_timeout={}", agent::kLongestBreak.count());
+         verified(context) +
+         fmt::format(" application_name={} tcp_user_timeout={}", kRewindName,
+                     agent::kLongestBreak.count());
 }
 
 }  // namespace pgmahout::act

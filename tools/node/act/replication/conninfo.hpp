@@ -18,11 +18,16 @@ namespace pgmahout::act {
 [[nodiscard]] std::string primary_conninfo_of(const Context& context, const model::Node& standby,
                                               const model::Node& primary);
 
+/// The application_name of a copy's sessions, and of a rewind's.
+inline constexpr const char* kCopyName = "pg_basebackup";
+inline constexpr const char* kRewindName = "pg_rewind";
+
 /// The connection string for pg_rewind: a superuser that the primary accepts.
 [[nodiscard]] std::string superuser_conninfo(const Context& context, const model::Node& primary);
 
 /// primary_conninfo() for a program that copies for long. It outlasts a short break of the link.
-[[nodiscard]] std::string conninfo_for_long_work(const Context& context,
-                                                 const model::Node& primary);
+/// Under the node's own name the program would confirm commits, which no failover could find.
+[[nodiscard]] std::string conninfo_for_long_work(const Context& context, const model::Node& primary,
+                                                 std::string_view name);
 
 }  // namespace pgmahout::act

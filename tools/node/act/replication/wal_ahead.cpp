@@ -112,14 +112,14 @@ model::Result<void> WalAhead::receive(const model::WalFile& first, model::Lsn en
   aside.deadline = ports::Deadline(context_.deadline.clock(), kReceiveStandstill,
                                    context_.deadline.stop_token());
   if (done)
-    done = model::without_value(
-        run_program(aside, {.argv = {context_.layout.postgresql_bin + "/pg_receivewal", "--no-loop",
-                                     "--no-password", "--directory=" + batch.string(),
-                                     "--endpos=" + to_string(model::Lsn{end.bytes - 1}),
-                                     "--dbname=" + conninfo_for_long_work(context_, primary_) +
-                                         " application_name=pgmahout_wal_ahead"},
-                            .environment = {{"LC_ALL", "C"}},
-                            .is_long = true}));
+    done = model::without_value(run_program(
+        aside,
+        {.argv = {context_.layout.postgresql_bin + "/pg_receivewal", "--no-loop", "--no-password",
+                  "--directory=" + batch.string(),
+                  "--endpos=" + to_string(model::Lsn{end.bytes - 1}),
+                  "--dbname=" + conninfo_for_long_work(context_, primary_, "pgmahout_wal_ahead")},
+         .environment = {{"LC_ALL", "C"}},
+         .is_long = true}));
   if (!done) return done;
   std::error_code failure;
   for (const auto& entry : fs::directory_iterator(batch, failure))
