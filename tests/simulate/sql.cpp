@@ -127,6 +127,8 @@ constexpr std::array kStatements{
     // No WAL file is deleted under a server.
     Statement{"WITH needed(lsn", no_rows},
     Statement{"AND safe_wal_size <", no_rows},
+    // A copy takes no time.
+    Statement{"application_name IN ($2, $3)", no_rows},
     Statement{"pg_current_wal_flush_lsn", wal_and_slot},
     Statement{"pg_wal_replay_resume", resume_replay},
     // No reader holds up a replay, every role waits for standbys, and no login is put back.

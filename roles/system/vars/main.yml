@@ -14,7 +14,8 @@ __system_keeps_time: >-
 # huge pages when PostgreSQL starts, and takes them back when it stops. So nothing is set aside while a server runs
 # without them. The number is a ceiling: half of the memory, in pages of 2 MiB. A higher one of somebody else stays.
 __system_huge_page_ceiling: "{{ ansible_facts['memtotal_mb'] | default(0) | int // 1024 * 256 }}"
-__system_wants_huge_pages: "{{ ansible_facts['memtotal_mb'] | default(0) | int >= 15000 and 'vm.nr_hugepages' not in system_sysctl }}"
+__system_wants_huge_pages: >-
+  {{ ansible_facts['memtotal_mb'] | default(0) | int >= 15000 and 'vm.nr_hugepages' not in system_sysctl }}
 __system_huge_pages: >-
   {{ {'vm.nr_overcommit_hugepages': __system_huge_page_ceiling | string}
   if __system_present_ceiling.content is defined

@@ -7,6 +7,7 @@
 
 #include "fake_node.hpp"
 #include "node/act/network/lost_hosts.hpp"
+#include "node/act/records/arm_primary.hpp"
 
 using namespace pgmahout;
 using ports::Duration;
@@ -93,6 +94,7 @@ TEST_CASE("a silent host is reported after the deadtime, and again when it is ba
 
 TEST_CASE("the primary keeps its connections to a lost host until that one's copy has ended") {
   World world;
+  REQUIRE(act::arm_primary(world.context, {.system_identifier = {7}, .timeline = {1}}).has_value());
   world.node.sql.copies = 2;
   world.look_for(Duration{1000});
   world.echo.dark = {kFirst};

@@ -9,6 +9,7 @@
 #include "node/act/pause.hpp"
 #include "node/act/pgpool/pcp.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
+#include "node/act/records/arm_primary.hpp"
 #include "node/act/replication/conninfo.hpp"
 
 namespace pgmahout::act {
@@ -119,7 +120,7 @@ bool HostWatch::may_copy_with(const model::Node& node) const {
     return std::ranges::all_of(peers(context_), [&](const model::Node* peer) {
       return !heard_.contains(peer->id) || silence_of(peer->id) >= patience_ / 2;
     });
-  if (context_.server.has_standby_signal()) return false;
+  if (!read_primary_record(context_).value_or(std::nullopt)) return false;
   const auto copies =
       ask_own_server(within(context_, kCopyQuestionTimeout),
                      {"SELECT 1 FROM pg_stat_activity"

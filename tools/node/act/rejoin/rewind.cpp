@@ -10,6 +10,7 @@
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/conninfo.hpp"
 #include "ports/agent/client.hpp"
+#include "ports/files.hpp"
 #include "settings/session_settings.hpp"
 
 namespace pgmahout::act::rejoin {
@@ -45,10 +46,21 @@ std::vector<std::string> recovery_argv(const Context& context) {
           "template1"};
 }
 
+// After a boot another process of postgres may have the id in postmaster.pid, and would count as
+// the server. The rest of the file stays: by it PostgreSQL finds backends that are still there.
+model::Result<void> disown_lock_file(const Context& context) {
+  const std::string lock = context.server.data_file("postmaster.pid");
+  if (!lock.contains('\n') || context.server.postmaster() || context.server.replayer()) return {};
+  constexpr const char* kNoProcess = "2147483647";
+  return ports::write_file(context.cluster.postgresql.data_directory + "/postmaster.pid",
+                           kNoProcess + lock.substr(lock.find('\n')));
+}
+
 // Single-user mode refuses standby mode. The fence record prevents any other start while
 // standby.signal is removed.
 model::Result<void> recover(const Context& context) {
   context.log.info("the server was not shut down cleanly: running crash recovery first");
+  if (auto done = disown_lock_file(context); !done) return done;
   if (auto done = context.server.set_standby_signal(false); !done) return done;
   const auto done = run_long_program(context, command_of(context, recovery_argv(context)));
   if (auto back = context.server.set_standby_signal(true); !back) return back;
