@@ -18,8 +18,14 @@ ALTER DATABASE "it's ""odd"" ü" SET default_transaction_isolation = serializabl
 ALTER DATABASE "it's ""odd"" ü" SET statement_timeout = '10s';
 CREATE DATABASE bench;
 """
+# The function finds unaccent() only by the usual search path.
+BY_SEARCH_PATH = """CREATE EXTENSION unaccent;
+CREATE FUNCTION norm(t text) RETURNS text LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN unaccent(t); END';
+CREATE TABLE people (id int PRIMARY KEY, name text); CREATE INDEX ON people (norm(name)); INSERT INTO people VALUES (1, 'é');
+"""
 IN_ODD = """
 CREATE EXTENSION ip4r; CREATE EXTENSION pg_trgm; CREATE EXTENSION pg_stat_statements;
+CREATE VIEW slow AS SELECT query FROM pg_stat_statements;
 CREATE TABLE visits (id bigint GENERATED ALWAYS AS IDENTITY, day date, source ip4, page text,
   length int GENERATED ALWAYS AS (length(page)) STORED, PRIMARY KEY (id, day)) PARTITION BY RANGE (day);
 CREATE TABLE visits_old PARTITION OF visits FOR VALUES FROM (MINVALUE) TO ('2026-01-01');
@@ -37,7 +43,7 @@ CONTENTS = """
 SET default_transaction_isolation = 'read committed';
 SELECT format('SELECT %L, count(*), md5(string_agg(t::text, '','' ORDER BY t::text COLLATE "C")) FROM ONLY %s t',
               oid::regclass, oid::regclass)
-  FROM pg_class WHERE relkind IN ('r', 'm') AND oid >= 16384 AND relname NOT IN ('ledger', 'writer_probe')
+  FROM pg_class WHERE relkind IN ('r', 'm') AND relispopulated AND oid >= 16384 AND relname NOT IN ('ledger', 'writer_probe')
 UNION ALL
 SELECT format('SELECT %L, last_value, is_called FROM %s', oid::regclass, oid::regclass) FROM pg_class WHERE relkind = 'S'
 ORDER BY 1 \\gexec

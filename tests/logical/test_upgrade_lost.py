@@ -32,7 +32,7 @@ def replace(trial, host):
 def test_a_standby_is_lost_in_the_conversion(cluster, tmp_path):
     def standby_lost(trial):
         host = trial.standbys[0]
-        until(cluster, "gathering statistics", "switch", then=lambda: trial.power_off(host))
+        until(cluster, "making the standbys", "switch", then=lambda: trial.power_off(host))
         upgrades.await_agents(cluster, cluster.others(host))
         give_up(trial, host)
         upgrade(cluster, "cancel", "--yes", code=INCOMPLETE)

@@ -1,5 +1,6 @@
 """From PostgreSQL 15 to 17 by logical replication, back, and there again, while clients write. The tests are one story."""
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
 import application
 import pytest
@@ -10,15 +11,31 @@ from failoverlib.cluster import AS_POSTGRES, HANGS, Failed, wait_for
 from failoverlib.operations import REFUSED
 from ledgerlib import receipts
 from steps import played
-from upgrades import NEW, OLD, ROUTES, until, upgrade
+from upgrades import FAILED, NEW, OLD, ROUTES, until, upgrade, words_of
 
-FAILED = 5
 BESIDE = ("-h", "/var/lib/pgmahout/upgrade", "-p", "5431")
 OBSTACLES = """CREATE UNLOGGED TABLE scratch (n int PRIMARY KEY); SELECT lo_from_bytea(4711, 'a picture');
 CREATE TABLE notes (note json); ALTER TABLE notes REPLICA IDENTITY FULL; CREATE EXTENSION ip4r;
-SELECT pg_create_logical_replication_slot('of_a_user', 'pgoutput')"""
-WAYS_OUT = """DROP TABLE scratch, notes; SELECT lo_unlink(4711); SELECT pg_drop_replication_slot('of_a_user');
+SELECT pg_create_logical_replication_slot('of_a_user', 'pgoutput');
+CREATE TYPE letter AS (body json); CREATE TABLE letters (one letter); ALTER TABLE letters REPLICA IDENTITY FULL;
+CREATE TABLE hashed (a text, h text GENERATED ALWAYS AS (md5(a)) STORED PRIMARY KEY);
+CREATE TABLE keyed (id int PRIMARY KEY, note json); ALTER TABLE keyed REPLICA IDENTITY FULL; INSERT INTO keyed VALUES (1, '1');
+CREATE TABLE shops (id int PRIMARY KEY); CREATE TABLE sales (id int PRIMARY KEY REFERENCES shops) PARTITION BY LIST (id);
+CREATE TABLE all_sales PARTITION OF sales DEFAULT;
+CREATE TABLE outbox (id serial PRIMARY KEY, written xid8 DEFAULT pg_current_xact_id());
+CREATE ROLE admin CREATEROLE; CREATE ROLE former; CREATE TABLE owned (id int PRIMARY KEY); ALTER TABLE owned OWNER TO former;
+CREATE TABLE audit (id serial PRIMARY KEY);
+CREATE FUNCTION audit() RETURNS event_trigger LANGUAGE plpgsql SECURITY DEFINER AS 'BEGIN INSERT INTO public.audit DEFAULT VALUES; END';
+CREATE EVENT TRIGGER audit ON ddl_command_end EXECUTE FUNCTION audit();
+ALTER DATABASE zabbix IS_TEMPLATE true; ALTER SYSTEM SET max_slot_wal_keep_size = '48MB'; SELECT pg_reload_conf();
+""" + application.BY_SEARCH_PATH
+WAYS_OUT = """DROP TABLE scratch, notes, letters, hashed; SELECT lo_unlink(4711); SELECT pg_drop_replication_slot('of_a_user');
+ALTER DATABASE zabbix IS_TEMPLATE false; ALTER SYSTEM RESET max_slot_wal_keep_size; SELECT pg_reload_conf();
+ALTER FUNCTION norm SET search_path = public;
 """ + upgrades.IDENTITIES
+# Each savepoint takes a transaction id, and none on a subscriber.
+WORK = """DO $$BEGIN FOR n IN 1..5000 LOOP BEGIN INSERT INTO outbox DEFAULT VALUES; EXCEPTION WHEN unique_violation THEN END; END LOOP; END$$;
+INSERT INTO outbox DEFAULT VALUES; UPDATE keyed SET note = '2'; UPDATE people SET name = name || 'é';"""
 ROLES = """CREATE ROLE "late {0}" LOGIN CREATEDB PASSWORD 'Of-the-lab-{0}' IN ROLE pg_monitor;
 GRANT CONNECT ON DATABASE zabbix TO "late {0}"; ALTER ROLE "late {0}" IN DATABASE bench SET search_path = "A b", public;
 ALTER DATABASE bench SET work_mem = '{0}MB'; ALTER SYSTEM SET deadlock_timeout = '{0}s'; DROP ROLE IF EXISTS "late {1}" """
@@ -40,6 +57,7 @@ def switched(cluster, directory, phase, number):
         cluster.sql(primary, f'REVOKE ALL ON DATABASE zabbix FROM "late {number - 1}"')
     application.feed(cluster, primary, "postgres", ROLES.format(number, number - 1))
     application.work(cluster)
+    application.feed(cluster, primary, "bench", WORK)
     before = state(cluster)
     played(cluster, lambda trial: trial.fault(phase, lambda: upgrade(cluster, phase, "--yes")), directory, ROUTES)
     # PgBouncer's client gets no error, but the ledger's own patience is shorter than the switch.
@@ -47,6 +65,7 @@ def switched(cluster, directory, phase, number):
     assert all(error.startswith("no answer") for error in errors), errors
     assert upgrades.serving(cluster) == {OLD if phase == "back" else NEW}
     assert state(cluster) == before
+    assert cluster.psql(primary, "bench", "SELECT max(written) < pg_current_xact_id() FROM outbox") == "t"
 
 
 def test_the_check_names_every_obstacle_at_once(cluster):
@@ -55,12 +74,15 @@ def test_the_check_names_every_obstacle_at_once(cluster):
     application.feed(cluster, primary, "bench", OBSTACLES)
     cluster.on(standby, "sh", "-c", "printf 'Package: postgresql-17-ip4r\nPin: version *\nPin-Priority: -1\n' "
                ">/etc/apt/preferences.d/none; mkdir /data1/pgsql/17; mount -t tmpfs -o size=50m small /data1/pgsql/17")
-    document = upgrade(cluster, "check", "--to", NEW, "--online", "--json", code=REFUSED).document()
-    failed = {each["id"]: str(each) for each in document["preconditions"] if not each["holds"]}
-    expected = {"identity": ("pgbench_history", "notes"), "unlogged": ("scratch",), "large_objects": ("bench",),
-                "slots": ("of_a_user",), "packages": (standby, "postgresql-17-ip4r"), "room": (standby,)}
-    assert set(failed) == {f"upgrade.{name}" for name in expected}
-    assert all(word in failed[f"upgrade.{name}"] for name, words in expected.items() for word in words)
+    cluster.sql(primary, "CHECKPOINT")
+    cluster.sql(primary, "SELECT count(pg_logical_emit_message(true, '', repeat('x', 1 << 20))) FROM generate_series(1, 300)")
+    failed, notes = upgrades.obstacles(cluster, "--online")
+    expected = {"identity": ("pgbench_history", "notes", "letters", "hashed"), "unlogged": ("scratch",), "large_objects": ("bench",),
+                "slots": ("of_a_user",), "packages": (standby, "postgresql-17-ip4r"), "room": (standby,), "templates": ("zabbix",),
+                "functions": ("norm(text) uses unaccent",), "write_rate": ("of 48 MB",)}
+    assert set(failed) == set(expected)
+    assert all(word in failed[name] for name, words in expected.items() for word in words)
+    assert "keyed" not in failed["identity"] and "TRUNCATE of public.shops" in notes and "admin can change only" in notes
     cluster.on(standby, "sh", "-c", "rm /etc/apt/preferences.d/none; umount /data1/pgsql/17; rmdir /data1/pgsql/17")
     application.feed(cluster, primary, "bench", WAYS_OUT)
     upgrade(cluster, "check", "--to", NEW, "--online")
@@ -93,7 +115,35 @@ def test_the_build_is_killed_and_so_is_its_primary(cluster, tmp_path):
         assert cluster.primary() != trial.primary
 
     played(cluster, killed, tmp_path)
-    played(cluster, lambda trial: trial.fault("build", lambda: upgrade(cluster, "build", "--yes")), tmp_path)
+
+
+def test_a_transaction_that_is_prepared_when_the_copy_ends_arrives(cluster):
+    primary = cluster.primary()
+
+    def runs(program):
+        return lambda: cluster.try_on(primary, "pgrep", "-f", f"^[^ ]*bin/{program}")
+
+    with ThreadPoolExecutor() as pool:
+        build = pool.submit(upgrade, cluster, "build", "--yes")
+        assert wait_for(runs("pg_basebackup"), HANGS, 0.05)
+        cluster.psql(primary, "bench", "BEGIN; INSERT INTO owned VALUES (7); PREPARE TRANSACTION 'late'")
+        assert wait_for(runs("pg_upgrade .*--link"), HANGS)
+        cluster.psql(primary, "bench", "COMMIT PREPARED 'late'")
+        build.result()
+    assert wait_for(lambda: application.feed(cluster, primary, "bench", "TABLE owned", *BESIDE) == "7\n", HANGS)
+
+
+def test_a_change_that_passes_the_ban_refuses_the_switch(cluster):
+    def past_the_ban(statement):
+        cluster.psql(cluster.primary(), "bench", "ALTER EVENT TRIGGER pgmahout_upgrade_end DISABLE; ALTER EVENT TRIGGER pgmahout_upgrade_drop DISABLE;"
+                     f" {statement}; ALTER EVENT TRIGGER pgmahout_upgrade_end ENABLE ALWAYS; ALTER EVENT TRIGGER pgmahout_upgrade_drop ENABLE ALWAYS")
+
+    past_the_ban("CREATE TABLE hotfix (id int PRIMARY KEY)")
+    assert f"only PostgreSQL {OLD} has the column public.hotfix.id" in words_of(upgrade(cluster, "switch", "--yes", code=REFUSED))
+    past_the_ban("DROP TABLE hotfix")
+    cluster.psql(cluster.primary(), "bench", "REASSIGN OWNED BY former TO admin")
+    assert "the table public.owned of admin" in words_of(upgrade(cluster, "switch", "--yes", code=REFUSED))
+    cluster.psql(cluster.primary(), "bench", "REASSIGN OWNED BY admin TO former")
 
 
 def test_the_rehearsal_finds_a_changed_row(cluster, tmp_path):
@@ -113,23 +163,18 @@ def test_the_rehearsal_finds_a_changed_row(cluster, tmp_path):
 
 
 def test_a_switch_that_is_late_leaves_the_old_version_serving(cluster, tmp_path):
-    """A trigger on the copy lets it stall at the switch's very beginning: when the old primary is fenced."""
-    stall = """SET default_transaction_read_only = off; SET event_triggers = off;
-        CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$ BEGIN
-          IF (pg_stat_file('/var/lib/pgmahout/fence.json', true)).size > 0 THEN PERFORM pg_sleep(4); END IF; RETURN NEW;
-        END $$;
-        CREATE TRIGGER stall BEFORE INSERT OR UPDATE ON {0} FOR EACH ROW EXECUTE FUNCTION stall();
-        ALTER TABLE {0} ENABLE REPLICA TRIGGER stall"""
+    """A lock on the copy lets it stall at the switch's very beginning: when the old primary is fenced."""
+    stall = """SET default_transaction_read_only = off; DO $$ BEGIN
+          WHILE (pg_stat_file('/var/lib/pgmahout/fence.json', true)).size IS NULL LOOP PERFORM pg_sleep(0.001); END LOOP;
+          LOCK writer_probe; PERFORM pg_sleep(3); END $$"""
 
     def late(trial):
-        application.feed(cluster, trial.primary, "ledger", stall.format("writer_probe"), *BESIDE)
         writes = cluster.argv("exec", trial.primary, "--", *AS_POSTGRES, "psql", "-Xq", "-d", "ledger")
-        with subprocess.Popen(writes, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, text=True) as busy:
+        with subprocess.Popen(writes, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, text=True) as busy, ThreadPoolExecutor() as pool:
+            pool.submit(application.feed, cluster, trial.primary, "ledger", stall, *BESIDE)
             print(f"UPDATE writer_probe SET node = node WHERE node = '{trial.standbys[0]}' \\watch 0.005",
                   file=busy.stdin, flush=True)
             trial.fault("switch", lambda: ended.append(upgrade(cluster, "switch", "--limit", "1", "--yes", code=FAILED)))
-        application.feed(cluster, trial.primary, "ledger", "SET default_transaction_read_only = off;"
-                         " SET event_triggers = off; DROP FUNCTION stall CASCADE", *BESIDE)
 
     ended = []
     played(cluster, late, tmp_path)
@@ -142,6 +187,7 @@ def test_the_switch(cluster, tmp_path):
 
 
 def test_the_way_back_loses_nothing(cluster, tmp_path):
+    cluster.sql(cluster.primary(), "SET ROLE admin; CREATE ROLE of_the_admin")
     switched(cluster, tmp_path, "back", 2)
 
 
@@ -166,6 +212,12 @@ def test_power_loss_in_the_switch(cluster, tmp_path):
 
     played(cluster, cut_off, tmp_path)
     assert upgrades.serving(cluster) == {NEW}
+
+
+def test_a_copy_that_stops_is_named_with_its_reason(cluster):
+    assert "upgrade.stalled" not in upgrades.findings(cluster)
+    cluster.psql(cluster.primary(), "bench", "TRUNCATE shops CASCADE")
+    assert wait_for(lambda: "referenced in a foreign key" in str(upgrades.findings(cluster).get("upgrade.stalled")), HANGS, 2)
 
 
 def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):

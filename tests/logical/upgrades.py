@@ -8,14 +8,17 @@ from failoverlib import kinds, scenarios, site
 from failoverlib.cluster import HANGS, ROOT, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import PGMAHOUT, invalid, pgmahout
+from lablib.systems import SYSTEM
 from steps import is_healthy, played
 
-OLD, NEW = "15", "17"
+OLD, NEW = ("17", "18") if SYSTEM.postgresql == 17 else ("15", "17")
+FAILED = 5
 SETTINGS = """pgmahout_repository: none
 pgmahout_postgresql_version: {0}
 pgmahout_packages: [postgresql-{0}-ip4r]
 pgmahout_logical_slots: true
 pgmahout_monitoring: "off"
+pgmahout_postgresql_settings: {{max_prepared_transactions: 4}}
 pgmahout_backup_target: /srv/shared/backups
 """
 IDENTITIES = """ALTER TABLE pgbench_history REPLICA IDENTITY FULL;
@@ -40,6 +43,18 @@ def upgrade(cluster, *words, code=0):
     assert ended.code == code
     assert "--json" not in words or not invalid(ended, "change.json")
     return ended
+
+
+def words_of(ended):
+    return " ".join(ended.said.split())
+
+
+def obstacles(cluster, *options):
+    """The evidence by id, and the notes."""
+    document = pgmahout(cluster, "upgrade", "check", "--to", NEW, "--json", *options, seconds=600).document()
+    print(document.get("notes"), failed := {each["id"].removeprefix("upgrade."): each["evidence"]
+                                            for each in document["preconditions"] if not each["holds"]})
+    return failed, "\n".join(document.get("notes", []))
 
 
 def until(cluster, line, *words, then=lambda: None):
@@ -83,9 +98,15 @@ def leaves_nothing_of(cluster, version):
     left = cluster.everywhere(lambda host: cluster.on(host, "sh", "-c", find))
     assert not any(left), left
     for database in ("postgres", *application.DATABASES):
-        assert cluster.psql(cluster.primary(), database, """SELECT count(*) FROM (SELECT FROM pg_event_trigger UNION ALL
+        assert cluster.psql(cluster.primary(), database, """SELECT count(*) FROM (SELECT FROM pg_event_trigger WHERE evtname <> 'audit' UNION ALL
             SELECT FROM pg_publication UNION ALL SELECT FROM pg_subscription UNION ALL SELECT FROM pg_namespace WHERE nspname ~
             'upgrade' UNION ALL SELECT FROM pg_replication_slots WHERE slot_name ~ 'upgrade') AS remains""") == "0"
+
+
+def finish(cluster):
+    """A view keeps one extension from its update."""
+    said = words_of(upgrade(cluster, "finish", "--yes"))
+    assert f"pgmahout_postgresql_version: {NEW}" in said and "ALTER EXTENSION pg_stat_statements UPDATE fails" in said
 
 
 def is_ordinary(cluster, old_identifier, directory):
@@ -93,8 +114,8 @@ def is_ordinary(cluster, old_identifier, directory):
     leaves_nothing_of(cluster, OLD)
     cluster.configure(SETTINGS.format(NEW))
     site.second_run_changes_nothing(cluster)
-    assert cluster.psql(cluster.primary(), application.ODD, "SELECT count(*) FROM pg_available_extensions"
-                        " WHERE installed_version <> default_version") == "0"
+    assert cluster.psql(cluster.primary(), application.ODD, "SELECT name FROM pg_available_extensions"
+                        " WHERE installed_version <> default_version") == "pg_stat_statements"
     for lost in ((), ("--of", old_identifier)):
         dump = pgmahout(cluster, "restore", "--latest", *lost, "--database", "bench", "--table", "pgbench_tellers",
                         "--out", "-", seconds=600)

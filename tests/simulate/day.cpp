@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "major_switch.hpp"
 #include "majority.hpp"
 #include "pgpool.hpp"
 
@@ -194,6 +195,7 @@ Schedule schedule_of(std::uint64_t number) {
 }
 
 Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling) {
+  if (number >= kFirstDayOfSwitches) return live_switches(number, telling);
   World world(number, cluster_of(number), manager_of(number), telling);
   world.has_ladders = has_ladders(number);
   world.icmp_passes = number % 4 != 1;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "node/model/heard.hpp"
+#include "pgpool.hpp"
 
 namespace pgmahout::simulate {
 

@@ -10,14 +10,14 @@ from failoverlib.cluster import Cluster, Failed
 
 # Subscribers are senders too.
 STANDBYS = ("pg_stat_replication WHERE pid NOT IN (SELECT pid FROM pg_stat_activity WHERE datid IS NOT NULL)"
-            " AND usename <> 'streaming_replica'")
+            " AND usename <> 'streaming_replica' AND application_name <> 'pgmahout'")
 SERVER = f"""SELECT json_build_object(
   'standby', pg_is_in_recovery(),
   'receiver', (SELECT json_build_object('timeline', received_tli, 'from', sender_host)
                FROM pg_stat_wal_receiver WHERE status = 'streaming'),
   'senders', (SELECT coalesce(json_agg(application_name), '[]') FROM {STANDBYS} AND state = 'streaming'),
   'slots', (SELECT coalesce(json_object_agg(slot_name, active), '{{}}') FROM pg_replication_slots
-            WHERE slot_type = 'physical'),
+            WHERE slot_type = 'physical' AND slot_name <> 'pgmahout_upgrade_copy'),
   'timeline', CASE WHEN pg_is_in_recovery() THEN '0'
               ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END)"""
 # One line each; the third asks how many watchdogs the one here sees, and who leads.

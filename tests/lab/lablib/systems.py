@@ -30,6 +30,7 @@ SYSTEMS = {"debian12": System("debian12", ("bookworm",), 15, "4.3"),
            "debian12-vm": System("debian12", ("bookworm",), 15, "4.3"),
            "debian13": System("debian13", ("trixie",), 17, "4.6"),
            "debian13-pg15": System("debian13", ("trixie", "bookworm"), 15, "4.6"),
+           "testing-pg17": System("testing", ("forky", "trixie"), 17, "4.7"),
            "testing": System("testing", ("forky",), 18, "4.7")}
 CHOSEN = os.environ.get("PGMAHOUT_LAB_SYSTEM", "debian12")
 if CHOSEN not in SYSTEMS:

@@ -27,6 +27,14 @@ TEST_CASE("a former primary drops only the slots that block a copy") {
                                         {.name = "left", .failover = true}}};
   CHECK(act::obsolete_slots(node.context(), {2, {{.name = "both"}, {.name = "copy"}}}, own) ==
         SlotNames{"both"});
+  const act::LogicalSlots plain{.slots = {{.name = "plain"}, {.name = "own"}},
+                                .lost = {{.name = "lost"}}};
+  CHECK(act::obsolete_slots(node.context(),
+                            {2,
+                             {{.name = "plain", .failover = true},
+                              {.name = "own"},
+                              {.name = "lost", .failover = true}}},
+                            plain) == SlotNames{"plain", "lost"});
 }
 
 TEST_CASE("the extension's copy goes with its slot, and a standby's own slot stays") {

@@ -65,6 +65,25 @@ TEST_CASE("an upgrade runs the phases that are left") {
   CHECK(cluster.failed({.phase = UpgradePhase::switch_over}) == "upgrade.follows");
 }
 
+TEST_CASE("an offline upgrade links if every agent can, and its wait then ignores the data") {
+  Upgraded cluster;
+  const auto wait_of = [&](const decide::UpgradeWish& wish) {
+    const auto steps = cluster.plan(wish).proposal.steps;
+    const auto& text = steps.at(steps.size() - 2);
+    return std::stoi(text.substr(text.find("about ") + 6));
+  };
+  for (auto& answer : cluster.answers) {
+    answer->can_link = true;
+    answer->bytes = std::int64_t{1} << 40U;
+  }
+  CHECK(cluster.plan({.to = 17}).phases ==
+        UpgradePhases{UpgradePhase::prepare, UpgradePhase::build, UpgradePhase::switch_over});
+  CHECK(wait_of({.to = 17}) < 60);
+  CHECK(wait_of({.to = 17, .copies = true}) > 3600);
+  cluster.answers[2]->can_link = false;
+  CHECK(wait_of({.to = 17}) > 3600);
+}
+
 TEST_CASE("an upgrade names the obstacles of its way, from all nodes") {
   Upgraded cluster;
   cluster.answers[0]->obstacles = {{"upgrade.identity", {"shop: public.log"}},

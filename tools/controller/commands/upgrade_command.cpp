@@ -41,6 +41,10 @@ model::ExitCode upgrade(UpgradeOptions options) {
     return refuse({{.kind = model::ErrorKind::usage,
                     .what = "an upgrade must be run from the machine that has the inventory",
                     .hint = "name the inventory with -i"}});
+  if (options.wish.online && options.wish.copies)
+    return refuse({{.kind = model::ErrorKind::usage,
+                    .what = "--copy is a way of the offline upgrade",
+                    .hint = "leave out --copy or --online"}});
   const auto site = act::find_playbook(options.playbook, load.inventory);
   if (!site) return refuse({site.error()});
   options.playbook = *site;
@@ -76,6 +80,8 @@ void add_upgrade(CLI::App& app, Action& action) {
   command->add_option("--to", wish.to,
                       "The new major version; needed until the upgrade is prepared");
   command->add_flag("--online", wish.online, "Copy by logical replication while clients write");
+  command->add_flag("--copy", wish.copies,
+                    "Offline, copy the data while clients wait, and not beforehand");
   command->add_option(
       "--data-directory", wish.data_directory,
       "For the new version (default: the present one, with the new version in its path)");

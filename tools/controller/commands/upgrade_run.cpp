@@ -94,9 +94,14 @@ class UpgradeRun {
     const auto* node = access_.cluster().find(name);
     if (node == nullptr)
       return std::unexpected(model::Error{.what = "the inventory has no node " + name});
+    const auto print = progress_printer(options_.change);
     const auto answer =
         agent::call(access_.reach(), *node, request_for(step), within(kUpgradePhaseTimeout),
-                    progress_printer(options_.change));
+                    [&](const nlohmann::json& progress) {
+                      const auto told = model::field<std::string>(progress, "step", "");
+                      if (told.starts_with(model::kNoteStep)) notes_ += "; " + told;
+                      print(progress);
+                    });
     if (!answer) return std::unexpected(answer.error());
     summary_ = model::field<std::string>(*answer, "summary", "");
     const auto now =
@@ -105,6 +110,7 @@ class UpgradeRun {
     record_ =
         model::parse_upgrade_facts(*now).value_or(model::UpgradeFacts{}).record.value_or(record_);
     record_.lost = options_.wish.lost;
+    record_.may_lose_slots = options_.wish.allow_slot_loss;
     return {};
   }
 
@@ -146,10 +152,15 @@ class UpgradeRun {
     if (done && record_.online) done = order(primary_, "publish");
     if (done) done = note_everywhere(UpgradeStage::prepared);
     if (!done) return done;
-    print_step(options_.change, "checking again, with pg_upgrade");
+    print_step(options_.change, "converting a copy of the schema, as a trial");
+    const auto& said = plan_.proposal.notes;
     const auto again = make_plan({.phase = UpgradePhase::check, .allow_slot_loss = true}).proposal;
+    for (const auto& note : again.notes)
+      if (std::ranges::count(said, note) == 0)
+        print_step(options_.change, std::string(model::kNoteStep) + note);
+    record_.may_lose_slots = options_.wish.allow_slot_loss;
     summary_ = fmt::format("the upgrade is prepared; next: pgmahout upgrade {}",
-                           record_.online ? "build" : "switch");
+                           record_.online || record_.links ? "build" : "switch");
     if (again.allowed()) return {};
     return std::unexpected(
         model::Error{.what = "the upgrade is prepared, but cannot go on: " + objections_to(again),
@@ -204,6 +215,8 @@ class UpgradeRun {
     auto done = was_cut_off ? order(record_.primary, "recover") : Done{};
     if (done && was_cut_off && record_.serving != target) done = check_after_recovery();
     const bool converts = !record_.online && target == record_.to;
+    if (done && was_cut_off && converts && record_.links && record_.serving != target)
+      done = order(primary_, "build");
     if (done && record_.serving != target)
       done = order(converts ? primary_ : record_.primary, "switch");
     if (!done) return done;
@@ -298,8 +311,10 @@ class UpgradeRun {
     if (phase == UpgradePhase::back) return switch_alone(record_.from);
     if (phase != UpgradePhase::build) return end();
     auto done = order(primary_, "build");
-    summary_ = fmt::format("PostgreSQL {} follows {}; next: pgmahout upgrade rehearse", record_.to,
-                           record_.from);
+    summary_ = record_.links
+                   ? "every node has a copy that follows; next: pgmahout upgrade switch"
+                   : fmt::format("PostgreSQL {} follows {}; next: pgmahout upgrade rehearse",
+                                 record_.to, record_.from);
     return done;
   }
 
@@ -310,8 +325,9 @@ class UpgradeRun {
         print_step(options_.change, summary_.substr(0, summary_.find("; next")));
       if (auto done = run_phase(phase); !done) return std::unexpected(done.error());
     }
-    return model::ChangeResult{
-        .what = summary_, .primary = primary_, .took_ms = access_.clock().since(begun).count()};
+    return model::ChangeResult{.what = summary_ + notes_,
+                               .primary = primary_,
+                               .took_ms = access_.clock().since(begun).count()};
   }
 
   const UpgradeOptions& options_;
@@ -323,6 +339,7 @@ class UpgradeRun {
   model::UpgradeRecord record_;
   std::string primary_;  // of the serving version; empty: none
   std::string summary_;  // of the last phase
+  std::string notes_;    // of all phases
 };
 
 }  // namespace

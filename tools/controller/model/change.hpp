@@ -30,6 +30,7 @@ struct Proposal {
   std::string nothing_to_do;             ///< why no change is needed; empty: one is needed
   std::optional<Update> update;          ///< set for a package update
   std::vector<std::string> left_behind;  ///< what will not arrive on the new primary
+  std::vector<std::string> notes;        ///< worth knowing; they refuse nothing
 
   /// Whether all preconditions hold.
   [[nodiscard]] bool allowed() const {

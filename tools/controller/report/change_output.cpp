@@ -126,6 +126,8 @@ std::string proposal_text(const model::Proposal& proposal, const TextStyle& styl
          .evidence = proposal.left_behind,
          .next = proposal.command == "restart" ? "pgmahout restart --in-place keeps it" : ""},
         kProposalMargin, style);
+  for (const auto& note : proposal.notes)
+    text += entry_text({.mark = {"note", Tone::quiet}, .what = note}, kProposalMargin, style);
   if (!proposal.allowed()) return text;
   for (std::size_t index = 0; index < proposal.steps.size(); ++index)
     text += fmt::format("{:>4}. {}\n", index + 1, proposal.steps[index]);
@@ -167,6 +169,7 @@ std::string change_json(const ChangeReport& report) {
                         {"result", result_of(report.result)},
                         {"error", error_of(report.error)}};
   if (!proposal.left_behind.empty()) document["left_behind"] = proposal.left_behind;
+  if (!proposal.notes.empty()) document["notes"] = proposal.notes;
   if (proposal.update) document["update"] = update_json(*proposal.update);
   return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }

@@ -21,11 +21,14 @@ void for_each_recorded(auto& record, const auto& visit) {
   visit("leaving", record.leaving);
   visit("port", record.port);
   visit("online", record.online);
+  visit("links", record.links);
+  visit("may_lose_slots", record.may_lose_slots);
   visit("data_directory", record.data_directory);
   visit("archive_directory", record.archive_directory);
   visit("primary", record.primary);
   visit("lost", record.lost);
   visit("since", record.since);
+  visit("checkpoint", record.checkpoint);
   visit("transaction", record.transaction);
 }
 
@@ -39,6 +42,9 @@ void for_each_upgrade_fact(auto& facts, const auto& visit) {
   visit("bytes", facts.bytes);
   visit("databases", facts.databases);
   visit("relations", facts.relations);
+  visit("can_link", facts.can_link);
+  visit("notes", facts.notes);
+  visit("unlogged_bytes", facts.unlogged_bytes);
 }
 
 }  // namespace
@@ -71,8 +77,8 @@ nlohmann::json to_json(const UpgradeFacts& facts) {
 std::optional<UpgradeFacts> parse_upgrade_facts(const nlohmann::json& object) {
   try {
     UpgradeFacts facts{.record = parse_upgrade_record(object.at("record"))};
-    for_each_upgrade_fact(facts,
-                          [&](const char* name, auto& value) { object.at(name).get_to(value); });
+    for_each_upgrade_fact(
+        facts, [&](const char* name, auto& value) { value = object.value(name, value); });
     return facts;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;

@@ -156,6 +156,14 @@ Section logical_slots(const Subject& subject) {
   if (copier != model::SlotCopier::none) section.parameters = {{"hot_standby_feedback", "on"}};
   if (copier == model::SlotCopier::postgresql)
     section.parameters.push_back({"sync_replication_slots", "on"});
+  // An online upgrade has a subscription for each slot. Before 18 the one limit held for both.
+  constexpr int kFirstWithOriginLimit = 18;
+  constexpr int kUsualOrigins = 10;
+  if (const auto& postgresql = subject.cluster.postgresql;
+      postgresql.logical_slots && postgresql.version.major_number >= kFirstWithOriginLimit &&
+      postgresql.max_replication_slots > kUsualOrigins)
+    section.parameters.push_back(
+        {"max_active_replication_origins", std::to_string(postgresql.max_replication_slots)});
   return section;
 }
 

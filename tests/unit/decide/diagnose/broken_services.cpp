@@ -106,6 +106,8 @@ std::vector<Broken> broken_services() {
        [](Diagnosed& reported) { troubled(reported, model::kLookupTrouble); }},
       {"logical.lost", "n1", [](Diagnosed& reported) { troubled(reported, model::kSlotsTrouble); }},
       {"upgrade.open", "", [](Diagnosed& reported) { troubled(reported, model::kUpgradeTrouble); }},
+      {"upgrade.stalled", "n1",
+       [](Diagnosed& reported) { troubled(reported, model::kStalledTrouble); }},
       {"upgrade.switching", "",
        [](Diagnosed& reported) { troubled(reported, model::kSwitchTrouble); }},
       {"logical.confirms", "n0",

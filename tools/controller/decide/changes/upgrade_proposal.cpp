@@ -21,9 +21,10 @@ constexpr std::uint16_t kPortBeside = 5431;
 constexpr auto kObstaclesOfBothWays = std::to_array<PreconditionId>(
     {"upgrade.supported", "upgrade.places", "upgrade.packages", "upgrade.room", "upgrade.settings",
      "upgrade.subscriptions", "upgrade.transactions"});
-constexpr auto kObstaclesOnline = std::to_array<PreconditionId>(
-    {"upgrade.wal_level", "upgrade.capacity", "upgrade.identity", "upgrade.unlogged",
-     "upgrade.large_objects", "upgrade.copyable"});
+constexpr auto kObstaclesOnline =
+    std::to_array<PreconditionId>({"upgrade.wal_level", "upgrade.capacity", "upgrade.identity",
+                                   "upgrade.unlogged", "upgrade.large_objects", "upgrade.copyable",
+                                   "upgrade.templates", "upgrade.functions", "upgrade.write_rate"});
 
 bool is_a_switch(UpgradePhase phase) {
   return phase == UpgradePhase::all || phase == UpgradePhase::switch_over ||
@@ -43,15 +44,16 @@ std::optional<UpgradeRecord> open_upgrade(const UpgradeAnswers& answers) {
   return newest;
 }
 
-// About how long clients cannot write during an offline upgrade.
-// From the lab's two cores; see docs/performance.md. The data are written once for each node.
-std::int64_t offline_seconds(const model::UpgradeFacts& facts, std::size_t nodes) {
+// About how long clients cannot write during an offline upgrade, by the lab's two cores. Without
+// links the data are written once for each node.
+std::int64_t offline_seconds(const model::UpgradeFacts& facts, bool links, std::size_t nodes) {
   constexpr std::int64_t kRestarts = 15;
-  constexpr std::int64_t kPerDatabase = 4;
+  constexpr std::int64_t kPerDatabase = 2;
   constexpr std::int64_t kRelationsPerSecond = 100;
   constexpr std::int64_t kBytesPerSecond = std::int64_t{100} << 20U;
+  const auto bytes = links ? facts.unlogged_bytes : facts.bytes * static_cast<std::int64_t>(nodes);
   return kRestarts + kPerDatabase * facts.databases + facts.relations / kRelationsPerSecond +
-         facts.bytes * static_cast<std::int64_t>(nodes) / kBytesPerSecond;
+         bytes / kBytesPerSecond;
 }
 
 /// The plan for one call of the command.
@@ -84,9 +86,11 @@ class UpgradePlanner {
     add_conditions(plan.phases, proposal.preconditions);
     for (const auto phase : wish_.phase == UpgradePhase::check ? remaining() : plan.phases)
       add_steps(phase, proposal.steps);
-    for (const auto& answer : answers_)
-      if (answer)
-        plan.packages.insert(plan.packages.end(), answer->packages.begin(), answer->packages.end());
+    for (const auto& answer : answers_) {
+      if (!answer) continue;
+      plan.packages.insert(plan.packages.end(), answer->packages.begin(), answer->packages.end());
+      proposal.notes.insert(proposal.notes.end(), answer->notes.begin(), answer->notes.end());
+    }
     std::ranges::sort(plan.packages);
     plan.packages.erase(std::ranges::unique(plan.packages).begin(), plan.packages.end());
   }
@@ -109,7 +113,7 @@ class UpgradePlanner {
     if (loses)
       steps.push_back(
           fmt::format("LOSE everything that was written with PostgreSQL {}; it stays in {} until "
-                      "the next switch or cancel",
+                      "the upgrade goes on or is cancelled",
                       record_.to, record_.data_directory));
     plan.needs_name = loses || !wish_.lost.empty();
   }
@@ -133,6 +137,7 @@ class UpgradePlanner {
     const auto phase = wish_.phase;
     if (is_open_ &&
         ((wish_.to != 0 && wish_.to != record_.to) || (wish_.online && !record_.online) ||
+         (wish_.copies && (record_.links || record_.online)) ||
          (wish_.port != 0 && wish_.port != record_.port) ||
          (!wish_.data_directory.empty() && wish_.data_directory != record_.data_directory)))
       return {fmt::format("an {} upgrade to {} is open, with other options",
@@ -143,7 +148,7 @@ class UpgradePlanner {
               "pgmahout upgrade switch, or pgmahout upgrade back"};
     if (record_.stage == UpgradeStage::switching) return {};
     const bool mirrors = phase == UpgradePhase::build || phase == UpgradePhase::rehearse;
-    if (mirrors && !record_.online)
+    if (mirrors && !record_.online && !(record_.links && phase == UpgradePhase::build))
       return {"only an online upgrade has this phase", "pgmahout upgrade switch"};
     if (record_.is_switched() && (phase == UpgradePhase::cancel || phase == UpgradePhase::build))
       return {"the new version serves", "pgmahout upgrade back, or pgmahout upgrade finish"};
@@ -162,7 +167,7 @@ class UpgradePlanner {
     if (record_.is_switched()) return {};
     std::vector<UpgradePhase> left;
     if (record_.stage == UpgradeStage::preparing) left.push_back(UpgradePhase::prepare);
-    if (record_.online && !follows()) left.push_back(UpgradePhase::build);
+    if (record_.links || (record_.online && !follows())) left.push_back(UpgradePhase::build);
     if (record_.online) left.push_back(UpgradePhase::rehearse);
     left.push_back(UpgradePhase::switch_over);
     return left;
@@ -180,7 +185,9 @@ class UpgradePlanner {
       if (!needs_repair) return {};
       return {wish_.phase == UpgradePhase::back ? wish_.phase : UpgradePhase::switch_over};
     }
-    if (wish_.phase == UpgradePhase::all) return remaining();
+    if (wish_.phase == UpgradePhase::all ||
+        (wish_.phase == UpgradePhase::switch_over && record_.links))
+      return remaining();
     const bool is_done =
         wish_.phase == UpgradePhase::check ||
         (wish_.phase == UpgradePhase::prepare && record_.stage != UpgradeStage::preparing);
@@ -227,8 +234,8 @@ class UpgradePlanner {
   [[nodiscard]] std::string loss_of_going_back() const {
     const auto count = facts_of_primary().transaction - record_.transaction;
     return fmt::format(
-        "LOSE everything that was written since {}{}; it stays in {} until the next switch or "
-        "cancel",
+        "LOSE everything that was written since {}{}; it stays in {} until the upgrade goes on "
+        "or is cancelled",
         record_.since,
         count < 0 || record_.transaction == 0 ? "" : fmt::format(": {} transactions so far", count),
         record_.data_directory);
@@ -248,11 +255,15 @@ class UpgradePlanner {
                                              record_.from, record_.primary),
                                  loss_of_going_back()});
     else
-      steps.push_back(fmt::format(
-          "stop the primary, convert its data into {} with pg_upgrade, update extensions, gather "
-          "statistics and make the "
-          "standbys anew; clients wait about {} s; every node keeps its old data",
-          record_.data_directory, offline_seconds(facts_of_primary(), answers_.size())));
+      steps.insert(
+          steps.end(),
+          {fmt::format("stop the primary, and convert {} into {} with pg_upgrade{}; clients wait "
+                       "about {} s; every node keeps its old data as the way back",
+                       record_.links ? "every node's copy" : "a copy of its data",
+                       record_.data_directory,
+                       record_.links ? " --link" : ", which the standbys copy",
+                       offline_seconds(facts_of_primary(), record_.links, answers_.size())),
+           "gather statistics, while clients write"});
     if (!is_back && evidence_.cluster.backup.wanted()) steps.emplace_back("make a full backup");
   }
 
@@ -263,14 +274,19 @@ class UpgradePlanner {
           "install PostgreSQL {}, and open the port {} between the nodes; site.yml{} is refused "
           "until the upgrade ends",
           record_.to, record_.port, record_.online ? ", like all DDL," : ""));
-    if (phase == UpgradePhase::build)
+    if (phase == UpgradePhase::build && record_.links)
+      steps.emplace_back(
+          "copy the data on every node that has no copy yet, while clients write; the copies "
+          "follow");
+    if (phase == UpgradePhase::build && !record_.links)
       steps.push_back(fmt::format(
           "convert a copy of the primary into {}, let it follow by logical replication, and make "
           "its standbys",
           record_.data_directory));
     if (phase == UpgradePhase::rehearse)
       steps.emplace_back(
-          "compare the rows of every table; writers of a busy table wait for a moment");
+          "compare the schemas, and the rows of every table; writers of a busy table wait for a "
+          "moment");
     if (phase == UpgradePhase::finish)
       steps.insert(
           steps.end(),
@@ -330,6 +346,7 @@ std::optional<UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
                                             const UpgradeAnswers& answers) {
   if (auto open = open_upgrade(answers)) {
     open->lost = wish.lost;
+    open->may_lose_slots = wish.allow_slot_loss;
     return open;
   }
   const auto answer =
@@ -343,6 +360,9 @@ std::optional<UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
       .leaving = now.serving,
       .port = wish.port == 0 ? kPortBeside : wish.port,
       .online = wish.online,
+      .links =
+          !wish.online && !wish.copies &&
+          std::ranges::all_of(answers, [](const auto& each) { return !each || each->can_link; }),
       .data_directory = wish.data_directory.empty()
                             ? path_for_version(now.data_directory, now.serving, wish.to)
                             : wish.data_directory,

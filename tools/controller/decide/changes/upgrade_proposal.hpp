@@ -29,6 +29,7 @@ struct UpgradeWish {
   UpgradePhase phase = UpgradePhase::all;
   int to = 0;
   bool online = false;
+  bool copies = false;  ///< offline, pg_upgrade copies the data while clients wait
   std::uint16_t port = 0;
   std::string data_directory;
   bool allow_slot_loss = false;

@@ -332,6 +332,12 @@ void find_in_upgrade(const Evidence& evidence, Findings& findings) {
     return false;
   };
   if (!add("upgrade.switching", model::kSwitchTrouble)) add("upgrade.open", model::kUpgradeTrouble);
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (const auto* report = evidence.report(node))
+      if (const auto* stalled = report->trouble(model::kStalledTrouble)) {
+        auto& finding = findings.add("upgrade.stalled", node.name, stalled->what);
+        if (!stalled->next.empty()) finding.next = stalled->next;
+      }
 }
 
 // Without a copier the loss is expected.

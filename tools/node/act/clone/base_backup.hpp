@@ -25,6 +25,7 @@ struct BaseBackup {
   std::string directory;  ///< the destination; must be absent or empty
   std::string max_rate;
   TablespaceMap tablespaces;
+  std::string slot;  ///< empty: the node's own
 };
 
 /// The command line of pg_basebackup.

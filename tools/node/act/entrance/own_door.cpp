@@ -6,6 +6,7 @@
 #include "node/act/entrance/doors.hpp"
 #include "node/act/entrance/movable.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/pause.hpp"
 #include "node/act/records/port_notes.hpp"
 #include "node/act/troubles.hpp"
 
@@ -22,16 +23,24 @@ constexpr ports::Duration kLeavePoll{50};
 // The uptime until which this node is leaving.
 constexpr const char* kLeavingNote = ".pgmahout-leaving";
 
-bool is_leaving(const Context& context) {
+bool has_announced_leaving(const Context& context) {
   const auto until = model::parse_number<std::int64_t>(context.server.note(kLeavingNote));
-  if (until && context.deadline.clock().uptime().count() < *until) return true;
+  return until && context.deadline.clock().uptime().count() < *until;
+}
+
+bool is_held_down(const Context& context) {
   const auto free = check_not_held(context);
   return !free && free.error().kind == model::ErrorKind::refused;
 }
 
 // On a host whose disk hangs the proxies stall sooner or later, and Pgpool-II never serves.
 Fitness fitness_with(const Context& context, Route route) {
-  if (is_leaving(context)) return Fitness::leaving;
+  if (has_announced_leaving(context)) return Fitness::leaving;
+  // A new major version fences and closes all nodes in turn. Clients that wait would lose their
+  // connections if the address moved.
+  if (route != Route::no_proxy && is_paused_by(context, model::kByUpgrade))
+    return context.self.witness ? Fitness::partly : Fitness::whole;
+  if (is_held_down(context)) return Fitness::leaving;
   const auto probed = noted_door(context);
   if (route != Route::open || probed.is_worse) return Fitness::closed;
   const bool lacks_pgpool = probed.lacks_pgpool ||

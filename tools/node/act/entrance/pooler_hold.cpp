@@ -5,6 +5,7 @@
 #include "model/json.hpp"
 #include "model/parse.hpp"
 #include "node/act/entrance/own_door.hpp"
+#include "node/act/pause.hpp"
 #include "node/act/pooler/console.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/sql_values.hpp"
@@ -14,6 +15,8 @@ namespace pgmahout::act {
 namespace {
 
 constexpr const char* kHoldNote = ".pgmahout-pooler-held";
+// The uptime until which PgBouncer lets its clients wait without a limit.
+constexpr const char* kPatienceNote = ".pgmahout-pooler-patient";
 constexpr ports::Duration kConsoleTimeout{1000};
 constexpr ports::Duration kRouteLoginTimeout{2000};
 constexpr ports::Duration kReleaseTimeout{5000};
@@ -65,6 +68,32 @@ bool resume_pooler(const Context& context) {
   return ended.has_value();
 }
 
+// A conversion takes minutes if there are many tables, and no server could take the clients.
+void prolong_for_upgrade(const Context& context, const std::string& note) {
+  auto hold = model::parse_json(note);
+  const auto now = context.deadline.clock().uptime();
+  if (model::field<std::int64_t>(hold, "until", 0) > (now + kPoolerLease / 2).count() ||
+      !hold.is_object() || !is_paused_by(context, model::kByUpgrade) ||
+      ask_route(context) == Route::open)
+    return;
+  hold["until"] = (now + kPoolerLease).count();
+  if (!context.server.replace_note(kHoldNote, note, model::to_line(hold)).value_or(false) ||
+      !context.server.leave_note(kPatienceNote, std::to_string((now + 2 * kPoolerLease).count())))
+    return;
+  for (const char* order : {"SET query_wait_timeout = 0", "SET client_login_timeout = 0"})
+    if (const auto done = ask_pooler(within(context, kConsoleTimeout), order); !done)
+      context.log.warn("{}", to_string(done.error()));
+}
+
+// Later than the pause, because its clients have waited for longer than the limits allow.
+void end_patience(const Context& context) {
+  const auto until = model::parse_number<std::int64_t>(context.server.note(kPatienceNote));
+  if (!until || context.deadline.clock().uptime().count() < *until) return;
+  const auto done = ask_pooler(within(context, kConsoleTimeout), "RELOAD");
+  if (done || is_not_running(done.error()))
+    std::ignore = context.server.leave_note(kPatienceNote, "");
+}
+
 }  // namespace
 
 model::Result<std::vector<int>> hold_pooler(const Context& context,
@@ -98,7 +127,8 @@ bool release_pooler(const Context& context) {
 
 void PoolerLease::poll() const {
   const std::string note = context.server.note(kHoldNote);
-  if (note.empty()) return;
+  if (note.empty()) return end_patience(context);
+  prolong_for_upgrade(context, note);
   const auto hold = model::parse_json(note);
   if (!hold.is_object() ||
       context.deadline.clock().uptime().count() >= model::field<std::int64_t>(hold, "until", 0)) {

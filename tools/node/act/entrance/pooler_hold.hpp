@@ -8,7 +8,8 @@
 namespace pgmahout::act {
 
 // PgBouncer's own pause has no end, and outlives whoever ordered it. Ours is a lease, which this
-// node's guard ends when a new primary serves, and after kPoolerLease at the latest.
+// node's guard ends when a new primary serves, and after kPoolerLease at the latest. Only while an
+// upgrade has stopped the servers does it last longer.
 
 inline constexpr ports::Duration kPoolerLease{30000};
 /// The time that open transactions get. All other clients wait meanwhile.
@@ -27,7 +28,7 @@ inline constexpr const char* kServerStart = "extract(epoch FROM pg_postmaster_st
 /// on trying.
 [[nodiscard]] bool release_pooler(const Context& context);
 
-/// The guard's part. It costs one look at a file while there is no pause.
+/// The guard's part. It costs a look at two files while there is no pause.
 struct PoolerLease {
   const Context& context;
 

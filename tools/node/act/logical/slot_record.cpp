@@ -23,10 +23,10 @@ constexpr std::int64_t kSlotLossShownSeconds = 3600;
 constexpr const char* kLogicalSlots = R"(
   SELECT CASE WHEN NOT pg_is_in_recovery()
               THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint END,
-         slot_name, active, (to_jsonb(s) -> 'failover')::bool, {}
+         slot_name, active, (to_jsonb(s) -> 'failover')::bool, {}, wal_status = 'lost'
     FROM (SELECT) AS always
     LEFT JOIN pg_replication_slots s
-      ON slot_type = 'logical' AND NOT temporary AND wal_status IS DISTINCT FROM 'lost'
+      ON slot_type = 'logical' AND NOT temporary
    ORDER BY slot_name)";
 
 const model::SlotUse* copy_among(const LogicalSlots& server, const std::string& name,
@@ -60,7 +60,7 @@ model::Result<LogicalSlots> ask_logical_slots(const Context& context,
     found.timeline = static_cast<std::uint32_t>(row.number());
     const model::SlotUse slot{
         .name = row.text(), .active = row.flag(), .failover = row.flag(), .synced = row.flag()};
-    if (!slot.name.empty()) found.slots.push_back(slot);
+    if (!slot.name.empty()) (row.flag() ? found.lost : found.slots).push_back(slot);
   }
   return found;
 }
@@ -80,11 +80,14 @@ std::vector<std::string> obsolete_slots(const Context& context, const LogicalSlo
   const auto copier = model::slot_copier(context.cluster);
   const auto before = stored_slots(context);
   std::vector<std::string> names;
-  for (const auto& slot : own.slots) {
-    const bool is_on_primary =
-        std::ranges::count(primary.slots, slot.name, &model::SlotUse::name) > 0;
-    const bool blocks_copy =
-        copier == model::SlotCopier::postgresql && is_on_primary && slot.failover && !slot.synced;
+  auto all = own.slots;
+  all.insert(all.end(), own.lost.begin(), own.lost.end());
+  for (const auto& slot : all) {
+    const auto theirs = std::ranges::find(primary.slots, slot.name, &model::SlotUse::name);
+    const bool is_on_primary = theirs != primary.slots.end();
+    // PostgreSQL ends its whole round of copying at a slot of the same name.
+    const bool blocks_copy = copier == model::SlotCopier::postgresql && is_on_primary &&
+                             (slot.failover || theirs->failover) && !slot.synced;
     const bool was_dropped = copier == model::SlotCopier::extension && !is_on_primary &&
                              lists_slot(before, "slots", slot.name) &&
                              model::field(before, "timeline", 0U) == primary.timeline;

@@ -14,6 +14,7 @@ namespace pgmahout::act {
 struct LogicalSlots {
   std::uint32_t timeline = 0;  ///< 0: it is a standby
   std::vector<model::SlotUse> slots;
+  std::vector<model::SlotUse> lost;  ///< these cannot
 };
 
 [[nodiscard]] model::Result<LogicalSlots> ask_logical_slots(const Context& context,

@@ -83,7 +83,8 @@ model::Result<std::size_t> LookupKeeper::put_back() {
   return changed;
 }
 
-// The session is short: it would block DROP DATABASE, and CREATE DATABASE from this one.
+// The session is short: it would block DROP DATABASE, and CREATE DATABASE from this one. The users'
+// event triggers stay silent.
 model::Result<bool> LookupKeeper::mend(const std::string& database, const std::string& grant) {
   auto target = local_superuser(context_);
   target.database = database;
@@ -97,8 +98,9 @@ model::Result<bool> LookupKeeper::mend(const std::string& database, const std::s
   if (!present) return std::unexpected(present.error());
   if (!present->rows.empty() && grant.empty()) return false;
   const auto done = (*session)->run(
-      {.text = fmt::format("SET synchronous_commit = local; {}; {}",
-                           fmt::format(kMakeLookup, ports::sql_literal(body)), grant)},
+      {.text = fmt::format(
+           "SET synchronous_commit = local; SET session_replication_role = replica; {}; {}",
+           fmt::format(kMakeLookup, ports::sql_literal(body)), grant)},
       deadline);
   if (!done) return std::unexpected(done.error());
   return true;

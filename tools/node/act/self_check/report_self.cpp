@@ -23,7 +23,7 @@
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
 #include "node/act/troubles.hpp"
-#include "node/act/upgrade/upgrade_record.hpp"
+#include "node/act/upgrade/following.hpp"
 #include "node/act/witness_state.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_report.hpp"
@@ -92,7 +92,7 @@ bool ran_as_primary(const Context& context) {
 std::vector<model::Trouble> troubles_of(const Context& context, const model::NodeReport& report) {
   auto troubles = noted_troubles(context);
   std::ranges::move(noted_work(context), std::back_inserter(troubles));
-  if (auto open = upgrade::as_trouble(context)) troubles.push_back(std::move(*open));
+  std::ranges::move(upgrade::troubles(context), std::back_inserter(troubles));
   if (const auto kept = clone::workplace_of(context).kept_directories(); !kept.empty())
     troubles.push_back({.topic = model::kKeptTrouble, .what = decide::listed(kept)});
   if (report.postmaster || report.fence || context.self.witness ||

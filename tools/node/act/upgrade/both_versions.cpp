@@ -68,6 +68,12 @@ model::Result<BothVersions> BothVersions::open(const Context& base, const Record
     layout.postgresql_service = "pgmahout-upgrade";
     layout.postgresql_socket = layout.postgres_home = home_of(base);
     both.beside_[major] = std::make_unique<Instance>(base, *cluster, layout, true);
+    const bool is_old = major == record.from;
+    cluster->postgresql.data_directory =
+        is_old ? old_copy_directory(record) : record.data_directory + ".pgmahout-new";
+    if (!is_old) layout.postgresql_socket += "/trial";
+    (is_old ? both.old_copy_ : both.trial_) =
+        std::make_unique<Instance>(base, *cluster, layout, true);
   }
   return both;
 }

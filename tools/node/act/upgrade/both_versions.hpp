@@ -41,6 +41,10 @@ class BothVersions {
   /// They have the deadline of `base`, and must not outlive this object.
   [[nodiscard]] Context serving(int major) const { return context_of(*serving_.at(major)); }
   [[nodiscard]] Context beside(int major) const { return context_of(*beside_.at(major)); }
+  /// The old version beside, on the copy of its data.
+  [[nodiscard]] Context old_copy() const { return context_of(*old_copy_); }
+  /// The new version on scratch data, with a socket of its own.
+  [[nodiscard]] Context trial() const { return context_of(*trial_); }
 
  private:
   struct Instance {
@@ -58,6 +62,8 @@ class BothVersions {
   Context base_;
   std::map<int, std::unique_ptr<Instance>> serving_;
   std::map<int, std::unique_ptr<Instance>> beside_;
+  std::unique_ptr<Instance> old_copy_;
+  std::unique_ptr<Instance> trial_;
 };
 
 }  // namespace pgmahout::act::upgrade

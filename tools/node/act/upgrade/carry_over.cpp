@@ -1,9 +1,13 @@
 #include "node/act/upgrade/carry_over.hpp"
 
+#include <fmt/format.h>
+
 #include <ranges>
 #include <set>
 
 #include "model/json.hpp"
+#include "model/parse.hpp"
+#include "node/act/upgrade/both_versions.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act::upgrade {
@@ -23,14 +27,17 @@ constexpr const char* kSetSequences =
 
 // A row is a fact: its name, the statement that makes it true, and the one that takes it back.
 // The cluster's own roles get their settings from pgmahout-heal, by version. A list in SET would
-// be quoted as one name.
+// be quoted as one name. From 16 on, whoever makes a role administers it without being its member.
+// Before 16 CREATEROLE says that, so with such a version ($2) the grant is left out.
 constexpr const char* kRoleFacts = R"(
   WITH roles AS (SELECT * FROM pg_authid WHERE rolname !~ '^pg_'),
   members AS (
     SELECT g.rolname AS granted, m.rolname AS member, m.rolinherit, bool_or(admin_option) AS admin,
            coalesce(bool_or((to_jsonb(a) -> 'inherit_option')::bool), m.rolinherit) AS inherits,
            coalesce(bool_or((to_jsonb(a) -> 'set_option')::bool), true) AS may_set
-      FROM pg_auth_members a JOIN pg_authid g ON g.oid = roleid JOIN roles m ON m.oid = member GROUP BY 1, 2, 3),
+      FROM pg_auth_members a JOIN pg_authid g ON g.oid = roleid JOIN roles m ON m.oid = member
+     WHERE NOT ($2::bool AND m.rolcreaterole AND to_jsonb(a) @> '{"inherit_option": false, "set_option": false}')
+     GROUP BY 1, 2, 3),
   settings AS (
     SELECT format('ALTER ROLE %s%s', coalesce(quote_ident(rolname), 'ALL'), ' IN DATABASE ' || quote_ident(datname))
              AS prefix, split_part(entry, '=', 1) AS name, substr(entry, strpos(entry, '=') + 1) AS value
@@ -89,12 +96,15 @@ struct RoleFact {
   std::string take_back;
 };
 
-model::Result<std::vector<RoleFact>> role_facts(const Context& context,
-                                                ports::SqlSession& session) {
+model::Result<std::vector<RoleFact>> role_facts(const Context& context, ports::SqlSession& session,
+                                                int oldest_major) {
+  constexpr int kFirstWithGrantOptions = 16;
   const auto& cluster = context.cluster;
   auto ours = nlohmann::json::array({model::kNodeRole, model::kPoolerRole, cluster.pgpool.user});
   if (cluster.monitoring.wanted()) ours.push_back(cluster.monitoring.user);
-  const auto rows = session.run({kRoleFacts, {model::to_line(ours)}}, context.deadline);
+  const auto rows = session.run(
+      {kRoleFacts, {model::to_line(ours), oldest_major < kFirstWithGrantOptions ? "t" : "f"}},
+      context.deadline);
   if (!rows) return std::unexpected(rows.error());
   std::vector<RoleFact> facts;
   for (const auto& cells : rows->rows) {
@@ -135,12 +145,14 @@ Done carry_sequences(const Context& context, ports::SqlSession& source, ports::S
 }
 
 // One change may bring another about, as a new owner does.
-Done carry_roles(const Context& context, ports::SqlSession& source, ports::SqlSession& target) {
+Done carry_roles(const Context& context, ports::SqlSession& source, const Context& other,
+                 ports::SqlSession& target) {
   constexpr int kRounds = 2;
-  const auto wanted = role_facts(context, source);
+  const int oldest_major = std::min(major_of(context), major_of(other));
+  const auto wanted = role_facts(context, source, oldest_major);
   if (!wanted) return std::unexpected(wanted.error());
   for (int round = 0;; ++round) {
-    const auto present = role_facts(context, target);
+    const auto present = role_facts(context, target, oldest_major);
     if (!present) return std::unexpected(present.error());
     const auto changes = role_changes(*wanted, *present);
     if (changes.empty()) return {};
@@ -148,6 +160,25 @@ Done carry_roles(const Context& context, ports::SqlSession& source, ports::SqlSe
     for (const auto& change : changes)
       if (const auto done = ask_column(context, target, {.text = change.make}); !done)
         return not_carried(change, done.error().what);
+  }
+}
+
+// In portions, so that progress shows.
+Done use_up_transaction_ids(const Context& context, ports::SqlSession& target, std::int64_t last) {
+  constexpr std::int64_t kPortion = 200000;
+  while (true) {
+    const auto taken = ask_column(context, target, {.text = "SELECT txid_current()"});
+    if (!taken) return std::unexpected(taken.error());
+    const auto lacking = last - model::parse_number<std::int64_t>(taken->at(0)).value_or(0);
+    if (lacking <= 0) return {};
+    const auto done = execute(
+        context, target,
+        {.text = fmt::format(
+             "DO $$BEGIN FOR n IN 1..{} LOOP PERFORM txid_current(); ROLLBACK; END LOOP; END$$",
+             std::min(lacking, kPortion))});
+    if (!done) return done;
+    if (lacking > kPortion)
+      context.deadline.note_progress(fmt::format("using up transaction ids: {} left", lacking));
   }
 }
 

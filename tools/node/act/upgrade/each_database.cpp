@@ -5,13 +5,16 @@
 
 namespace pgmahout::act::upgrade {
 
-model::Result<Session> open_session(const Context& context, const std::string& database) {
+model::Result<Session> open_session(const Context& context, const std::string& database,
+                                    std::string_view more_options) {
   auto target = local_superuser(context);
   target.database = database;
   target.spare_user.clear();
   target.options +=
       " -c synchronous_commit=local -c log_statement=none -c log_min_duration_statement=-1"
-      " -c log_min_error_statement=panic -c track_activities=off -c pg_stat_statements.track=none";
+      " -c log_min_error_statement=panic -c track_activities=off -c pg_stat_statements.track=none"
+      " -c session_replication_role=replica";
+  target.options += more_options;
   return context.sql.connect(target, context.deadline);
 }
 

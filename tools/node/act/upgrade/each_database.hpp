@@ -19,9 +19,11 @@ inline constexpr const char* kUsersTables =
     " AND nspname NOT IN ('information_schema', 'pgmahout_backup', 'pgmahout_drill')";
 
 /// A session on the local server. Its commits wait for no standby, and its statements are not
-/// logged: some have verifiers.
+/// logged: some have verifiers. It fires no event trigger of the users, whose rows only this
+/// version would have.
 [[nodiscard]] model::Result<Session> open_session(const Context& context,
-                                                  const std::string& database = "postgres");
+                                                  const std::string& database = "postgres",
+                                                  std::string_view more_options = "");
 
 /// The first cell of each row.
 [[nodiscard]] model::Result<std::vector<std::string>> ask_column(const Context& context,

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "node/act/upgrade/carry_over.hpp"
+#include "node/act/upgrade/catalogs.hpp"
 
 namespace pgmahout::act::upgrade {
 
@@ -26,14 +27,30 @@ Done check_no_large_object(const Context& context, ports::SqlSession& session) {
                                       .hint = "see pgmahout upgrade check"});
 }
 
+Done carry_transaction_ids(const Context& serving, ports::SqlSession& target) {
+  const auto next = ask_next_transaction(serving);
+  return next ? use_up_transaction_ids(serving, target, *next) : model::without_value(next);
+}
+
 }  // namespace
+
+Done foresee_switch(const Context& context, const Record& record) {
+  const auto both = BothVersions::open(context, record);
+  if (!both) return std::unexpected(both.error());
+  const Context other = both->beside(record.other());
+  if (auto done = compare_catalogs(context, other); !done) return done;
+  const auto target = open_session(other);
+  return target ? carry_transaction_ids(context, **target) : model::without_value(target);
+}
 
 Done LastWrites::approach(ports::Duration limit) {
   const auto open = [&](const std::string& database, SessionPair& pair) -> Done {
     auto source = open_session(serving_, database);
     auto target = open_session(other_, database);
     if (!source || !target) return model::without_value(source ? target : source);
-    pair = {std::move(*source), std::move(*target)};
+    const auto mark = catalog_mark(serving_, **source);
+    if (!mark) return std::unexpected(mark.error());
+    pair = {std::move(*source), std::move(*target), *mark};
     return {};
   };
   const auto names = databases_of(serving_);
@@ -42,9 +59,12 @@ Done LastWrites::approach(ports::Duration limit) {
   for (const auto& name : *names)
     if (done) done = open(name, databases_.emplace_back());
   // The sessions' caches are then warm, too.
-  for (const auto& pair : databases_)
+  for (const auto& pair : databases_) {
     if (done) done = carry_sequences(serving_, *pair.source, *pair.target);
-  if (done) done = carry_roles(serving_, *home_.source, *home_.target);
+    if (done) done = compare_catalogs(serving_, *pair.source, other_, *pair.target);
+  }
+  if (done) done = carry_roles(serving_, *home_.source, other_, *home_.target);
+  if (done) done = carry_transaction_ids(serving_, *home_.target);
   if (done) done = catch_up(within(serving_, kApproachTimeout), *home_.source);
   if (done) done = await_standbys(within(other_, kApproachTimeout), *home_.target);
   return done ? catch_up(within(serving_, limit), *home_.source) : done;
@@ -73,20 +93,29 @@ Done LastWrites::end_writes(const Context& bounded) {
   return done;
 }
 
-// The subscriptions stop before the slots begin, so no row can go round.
+// The subscription stops before the slot begins, so no row can go round.
+Done LastWrites::hand_over_database(const Context& bounded, const SessionPair& pair) const {
+  Context other = other_;
+  other.deadline = bounded.deadline;
+  auto done = catalog_mark(bounded, *pair.source) == pair.mark
+                  ? Done{}
+                  : compare_catalogs(bounded, *pair.source, other, *pair.target);
+  if (done) done = check_no_large_object(bounded, *pair.source);
+  if (done) done = carry_sequences(bounded, *pair.source, *pair.target);
+  if (done)
+    done = execute(other, *pair.target, {.text = "ALTER SUBSCRIPTION pgmahout_upgrade DISABLE"});
+  return done ? make_slot(other, *pair.target) : done;
+}
+
 Done LastWrites::hand_over(ports::Duration limit) {
   const Context bounded = within(serving_, limit);
   Context other = other_;
   other.deadline = bounded.deadline;
   auto done = end_writes(bounded);
-  if (done) done = carry_roles(bounded, *home_.source, *home_.target);
-  for (const auto& pair : databases_) {
-    if (done) done = check_no_large_object(bounded, *pair.source);
-    if (done) done = carry_sequences(bounded, *pair.source, *pair.target);
-    if (done)
-      done = execute(other, *pair.target, {.text = "ALTER SUBSCRIPTION pgmahout_upgrade DISABLE"});
-    if (done) done = make_slot(other, *pair.target);
-  }
+  if (done) done = carry_roles(bounded, *home_.source, other, *home_.target);
+  if (done) done = use_up_transaction_ids(bounded, *home_.target, last_.transaction);
+  for (const auto& pair : databases_)
+    if (done) done = hand_over_database(bounded, pair);
   return done ? await_standbys(other, *home_.target) : done;
 }
 

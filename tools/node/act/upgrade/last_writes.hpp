@@ -6,11 +6,14 @@
 
 namespace pgmahout::act::upgrade {
 
-/// Brings the last writes of the serving primary to the one beside it. The contexts must outlive
-/// it.
+/// Before automatic failover is paused: compares the catalogs, and uses up most transaction ids.
+[[nodiscard]] Done foresee_switch(const Context& context, const Record& record);
+
+/// Brings the last writes of the serving primary to the one beside it.
 class LastWrites {
  public:
-  LastWrites(const Context& serving, const Context& other) : serving_(serving), other_(other) {}
+  LastWrites(Context serving, Context other)
+      : serving_(std::move(serving)), other_(std::move(other)) {}
 
   /// While clients write: opens all sessions, and checks that the copy is at most `limit` behind.
   [[nodiscard]] Done approach(ports::Duration limit);
@@ -26,12 +29,14 @@ class LastWrites {
   struct SessionPair {
     Session source;
     Session target;
+    std::string mark;  ///< of the source's catalog, when it equalled the target's
   };
 
   [[nodiscard]] Done end_writes(const Context& bounded);
+  [[nodiscard]] Done hand_over_database(const Context& bounded, const SessionPair& pair) const;
 
-  const Context& serving_;
-  const Context& other_;
+  Context serving_;
+  Context other_;
   SessionPair home_;
   std::vector<SessionPair> databases_;
   Marker last_;

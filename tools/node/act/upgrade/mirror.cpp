@@ -153,6 +153,12 @@ Done drop_slots(const Context& context) {
                           "IS DISTINCT FROM 'true')");
 }
 
+Done drop_slot_of_upgrade(const Context& context, const std::string& name) {
+  const auto session = open_session(context);
+  if (!session) return std::unexpected(session.error());
+  return drop_slots_where(context, **session, "slot_name = " + ports::sql_literal(name));
+}
+
 Done subscribe(const Context& beside, const Context& serving,
                const std::optional<std::string>& from) {
   const std::string create = fmt::format(

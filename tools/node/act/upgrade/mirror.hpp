@@ -26,6 +26,9 @@ namespace pgmahout::act::upgrade {
 /// Drops our slots of the local server, which may be a standby.
 [[nodiscard]] Done drop_slots(const Context& context);
 
+/// Drops this one of them.
+[[nodiscard]] Done drop_slot_of_upgrade(const Context& context, const std::string& name);
+
 /// Makes `beside` follow the slots of `serving`. New subscriptions skip the commits before `from`.
 [[nodiscard]] Done subscribe(const Context& beside, const Context& serving,
                              const std::optional<std::string>& from = std::nullopt);

@@ -5,10 +5,14 @@
 #include <filesystem>
 
 #include "node/act/pooler/lookup_keeper.hpp"
+#include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/standby_files.hpp"
+#include "node/act/upgrade/aftercare.hpp"
+#include "node/act/upgrade/linking.hpp"
 #include "node/act/upgrade/mirror.hpp"
 #include "node/act/upgrade/obstacles.hpp"
+#include "node/act/upgrade/old_copy.hpp"
 #include "node/act/upgrade/server_beside.hpp"
 #include "ports/files.hpp"
 
@@ -18,21 +22,35 @@ namespace {
 
 constexpr ports::Duration kReplayPoll{200};
 
-std::string copy_directory(const Record& record) { return record.data_directory + ".pgmahout-old"; }
-
 // Under another name than a standby's, and with more patience.
 std::string conninfo_for_copy(const Context& serving) {
   return primary_conninfo(serving, serving.self) +
          " application_name=pgmahout_upgrade options='-c wal_sender_timeout=0'";
 }
 
-Done pg_ctl(const Context& old, const std::string& data, const std::vector<std::string>& words) {
-  ports::Command command{.argv = {old.layout.postgresql_bin + "/pg_ctl", "--pgdata=" + data,
-                                  "--log=" + home_of(old) + "/copy.log", "--timeout=86400"}};
-  command.argv.insert(command.argv.end(), words.begin(), words.end());
-  auto done = model::without_value(run_program(old, command));
-  if (!done) done.error().hint = "see " + home_of(old) + "/copy.log";
-  return done;
+// pg_upgrade refuses them. The subscriptions bring those that commit later.
+Done roll_back_prepared(const Context& old) {
+  return in_each_database(
+      old,
+      [&](const std::string&, ports::SqlSession& session) {
+        return run_found(
+            old, session,
+            {.text = "SELECT format('ROLLBACK PREPARED %L', gid) FROM pg_prepared_xacts"
+                     " WHERE database = current_database()"});
+      },
+      true);
+}
+
+// Otherwise the build would go on for hours, and be of no use.
+Done check_slots_last(const Context& serving) {
+  const auto lost = ask_column(
+      serving,
+      {.text = "SELECT database FROM pg_replication_slots"
+               " WHERE starts_with(slot_name, 'pgmahout_upgrade_') AND wal_status = 'lost'"});
+  if (!lost || lost->empty()) return model::without_value(lost);
+  return std::unexpected(model::Error{
+      .what = "clients have written more WAL during the build than its slots may keep",
+      .hint = "build at a quieter time, or raise max_slot_wal_keep_size, or upgrade offline"});
 }
 
 // The copy ends before the first record at `lsn`, and the subscriptions begin with it.
@@ -48,6 +66,7 @@ Done replay_copy(const Context& serving, const Context& old, const std::string& 
     options->insert(options->end(), {"-c", option});
   const auto source = serving.server.postmaster();
   auto done = clone::write_standby_files(data, {.primary_conninfo = conninfo_for_copy(serving)});
+  if (done) done = forbid_new_tablespaces(data);
   if (done) done = pg_ctl(old, data, {"--options=" + ports::quote(*options), "start"});
   if (!done) return done;
   bool is_there = false;
@@ -56,8 +75,10 @@ Done replay_copy(const Context& serving, const Context& old, const std::string& 
     return is_there || serving.server.postmaster() != source ||
            !ports::local::find_postmaster(data);
   };
-  if (ports::wait_until(has_ended, old.deadline, kReplayPoll) && is_there)
-    return pg_ctl(old, data, {"--mode=fast", "stop"});
+  if (ports::wait_until(has_ended, old.deadline, kReplayPoll) && is_there) {
+    done = roll_back_prepared(old);
+    return done ? pg_ctl(old, data, {"--mode=fast", "stop"}) : done;
+  }
   return std::unexpected(model::Error{.what = "the copy of the primary did not reach its slots",
                                       .node = old.self.name,
                                       .hint = "see " + home_of(old) + "/copy.log"});
@@ -75,6 +96,7 @@ model::Result<std::string> copy_primary(const Context& serving, const Context& o
                            "--dbname=" + conninfo_for_copy(serving), "--wal-method=stream",
                            "--checkpoint=fast", "--no-sync", "--no-password"},
                   .is_long = true}));
+  if (done) done = check_slots_last(serving);
   if (!done) return std::unexpected(done.error());
   const auto session = open_session(serving);
   if (!session) return std::unexpected(session.error());
@@ -99,35 +121,53 @@ Done start_new_primary(const Context& serving, const Context& next) {
   return model::without_value(LookupKeeper(next).put_back());
 }
 
-Done analyze_and_copy(const Context& next, Crew& crew, const OnStep& on_step) {
-  on_step("gathering statistics");
-  const auto done = in_each_database(
-      next,
-      [&](const std::string&, ports::SqlSession& session) {
-        return execute(next, session, {.text = "ANALYZE"});
-      },
-      true);
-  if (!done) return done;
+Done make_standbys(const Context& next, AgentCrew& crew, const OnStep& on_step) {
   on_step("making the standbys of the new version");
   return crew.on_peers("copy", next.deadline);
 }
 
-Done convert_copy(const Context& context, const BothVersions& both, Crew& crew,
+Done convert(const Conversion& conversion, const Record& record, const OnStep& on_step) {
+  const auto notes = record.may_lose_slots ? run_pg_upgrade_without_late_slots(conversion)
+                                           : run_pg_upgrade(conversion);
+  if (notes) tell_notes(on_step, *notes);
+  return model::without_value(notes);
+}
+
+Done convert_copy(const Context& context, const BothVersions& both, AgentCrew& crew,
                   const OnStep& on_step) {
   const Record& record = crew.record();
   const Context next = both.beside(record.to);
+  const std::string copy = old_copy_directory(record);
   const auto beginnings = ask_beginnings(context, record.to);
   if (!beginnings) return std::unexpected(beginnings.error());
   on_step("copying the primary's data");
-  const auto end = copy_primary(context, both.beside(record.from), copy_directory(record));
+  const auto end = copy_primary(context, both.beside(record.from), copy);
   if (!end) return std::unexpected(end.error());
   on_step("converting the copy with pg_upgrade");
-  auto done = run_pg_upgrade({both.beside(record.from), next, *beginnings, copy_directory(record),
-                              record.data_directory, Transfer::link});
-  if (done) done = remove_data(context, copy_directory(record), record.from);
+  auto done = convert(
+      {both.beside(record.from), next, *beginnings, copy, record.data_directory, Transfer::link},
+      record, on_step);
+  if (done) done = remove_data(context, copy, record.from);
   if (done) done = start_new_primary(context, next);
   if (done) done = subscribe(next, context, *end);
-  return done ? analyze_and_copy(next, crew, on_step) : done;
+  if (done) done = check_slots_last(context);
+  if (!done) return done;
+  on_step("gathering statistics");
+  tell_notes(on_step, gather_statistics(next));
+  return make_standbys(next, crew, on_step);
+}
+
+// The copies of all nodes then have the same rows, in files of the same names.
+Done seal_copies(const Context& old, AgentCrew& crew, const Beginnings& beginnings) {
+  const auto control = old.server.control_data(old.deadline);
+  if (!control) return std::unexpected(control.error());
+  if (!control->shut_down)
+    return std::unexpected(model::Error{.what = "the primary has not shut down cleanly"});
+  crew.record().checkpoint = to_string(control->checkpoint.lsn);
+  const auto done = crew.on_all("seal");
+  if (!done) return done;
+  return complete_copy(old.cluster.postgresql.data_directory, old_copy_directory(crew.record()),
+                       beginnings.oldest_wal, old.server.newest_wal_file());
 }
 
 }  // namespace
@@ -136,7 +176,7 @@ Done convert_copy(const Context& context, const BothVersions& both, Crew& crew,
 Done prepare_mirror(const Context& context, const Record& record) {
   return in_each_database(context, [&](const std::string&, ports::SqlSession& session) {
     auto done = refuse_ddl(context, session, record);
-    if (done) done = check_identities(context, session);
+    if (done) done = check_identities(context, session, record);
     return done ? publish(context, session) : done;
   });
 }
@@ -145,7 +185,7 @@ Done build_online(const Context& context, const Record& record, const OnStep& on
   constexpr ports::Duration kCleanUpTimeout{120000};
   const auto both = BothVersions::open(context, record);
   if (!both) return std::unexpected(both.error());
-  Crew crew(context, record);
+  AgentCrew crew(context, record);
   crew.record().stage = model::UpgradeStage::prepared;
   crew.record().primary = context.self.name;
   auto done = crew.on_all("clear");
@@ -162,38 +202,43 @@ Done build_online(const Context& context, const Record& record, const OnStep& on
   return done;
 }
 
-Done build_offline(const Context& context, Crew& crew, const Beginnings& beginnings,
+Done build_copies(const Context& context, const Record& record, const OnStep& on_step) {
+  AgentCrew crew(context, record);
+  crew.record().primary = context.self.name;
+  on_step("copying the data on every node");
+  // A standby's copy replays from the last checkpoint on.
+  auto done = checkpoint(context, context.self);
+  if (done) done = crew.on_all("clear");
+  return done ? crew.on_all("copy-old") : done;
+}
+
+// The primary's links come last, because the standbys would copy those files.
+Done build_offline(const Context& context, AgentCrew& crew, const Beginnings& beginnings,
                    const OnStep& on_step) {
   const Record& record = crew.record();
   const auto both = BothVersions::open(context, record);
   if (!both) return std::unexpected(both.error());
   const Context old = both->beside(record.from);
   const Context next = both->beside(record.to);
-  on_step("converting the data with pg_upgrade");
+  const std::string source =
+      record.links ? old_copy_directory(record) : old.cluster.postgresql.data_directory;
   // The fence keeps the unit from starting it.
   auto done = old.server.set_standby_signal(false);
+  if (done && record.links) done = seal_copies(old, crew, beginnings);
   // A postmaster that was killed after its last checkpoint leaves this file. pg_upgrade would then
   // start the server, and look for it at another socket.
-  if (done && !old.server.postmaster())
-    done = ports::remove_tree(old.cluster.postgresql.data_directory + "/postmaster.pid");
-  if (done)
-    done = run_pg_upgrade({old, next, beginnings, old.cluster.postgresql.data_directory,
-                           record.data_directory, Transfer::copy});
+  if (done && !old.server.postmaster()) done = ports::remove_tree(source + "/postmaster.pid");
+  if (!done) return done;
+  on_step("converting the data with pg_upgrade");
+  done = convert({old, next, beginnings, source, record.data_directory,
+                  record.links ? Transfer::link : Transfer::copy},
+                 record, on_step);
+  if (done && record.links) done = list_links(source, record.data_directory);
   if (done) done = start_new_primary(old, next);
-  if (done) done = update_extensions(next);
-  return done ? analyze_and_copy(next, crew, on_step) : done;
-}
-
-Done update_extensions(const Context& context) {
-  return in_each_database(
-      context,
-      [&](const std::string&, ports::SqlSession& session) {
-        return run_found(context, session,
-                         {.text = "SELECT format('ALTER EXTENSION %I UPDATE', name)"
-                                  " FROM pg_available_extensions"
-                                  " WHERE installed_version <> default_version"});
-      },
-      true);
+  if (done) done = make_standbys(next, crew, on_step);
+  if (!done || !record.links) return done;
+  done = make_links(source, record.data_directory);
+  return done ? crew.on_peers("follow", next.deadline) : done;
 }
 
 }  // namespace pgmahout::act::upgrade

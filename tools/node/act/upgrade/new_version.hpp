@@ -14,11 +14,12 @@ namespace pgmahout::act::upgrade {
 [[nodiscard]] Done build_online(const Context& context, const Record& record,
                                 const OnStep& on_step);
 
-/// Converts the stopped primary, whose data stay as they are. `context` has the deadline.
-[[nodiscard]] Done build_offline(const Context& context, Crew& crew, const Beginnings& beginnings,
-                                 const OnStep& on_step);
+/// For an upgrade by links: every node makes its copy of the old data, unless it has one.
+[[nodiscard]] Done build_copies(const Context& context, const Record& record,
+                                const OnStep& on_step);
 
-/// Brings every extension to the version that its package has.
-[[nodiscard]] Done update_extensions(const Context& context);
+/// Converts the stopped primary, whose data stay as they are. `context` has the deadline.
+[[nodiscard]] Done build_offline(const Context& context, AgentCrew& crew,
+                                 const Beginnings& beginnings, const OnStep& on_step);
 
 }  // namespace pgmahout::act::upgrade

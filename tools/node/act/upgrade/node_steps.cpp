@@ -3,6 +3,7 @@
 #include <array>
 #include <filesystem>
 
+#include "model/parse.hpp"
 #include "model/stack.hpp"
 #include "model/synchronous.hpp"
 #include "node/act/ask_nodes.hpp"
@@ -18,7 +19,9 @@
 #include "node/act/pause.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/replication/streaming.hpp"
+#include "node/act/upgrade/linking.hpp"
 #include "node/act/upgrade/mirror.hpp"
+#include "node/act/upgrade/old_copy.hpp"
 #include "node/act/upgrade/server_beside.hpp"
 #include "ports/files.hpp"
 #include "render/quote.hpp"
@@ -28,6 +31,8 @@ namespace pgmahout::act::upgrade {
 namespace {
 
 constexpr ports::Duration kOrderlyStopTimeout{600000};
+constexpr ports::Duration kSendersQuestionTimeout{500};
+constexpr ports::Duration kSubscribersGrace{5000};
 constexpr ports::Duration kLastStopTimeout{20000};
 constexpr ports::Duration kShutdownPoll{50};
 
@@ -38,6 +43,7 @@ struct Step {
 
   [[nodiscard]] Context serving() const { return both.serving(record.serving); }
   [[nodiscard]] Context other() const { return both.beside(record.other()); }
+  [[nodiscard]] OldCopy old_copy() const { return {both, record}; }
   [[nodiscard]] const model::Node& primary() const { return *base.cluster.find(record.primary); }
   [[nodiscard]] bool leads() const { return record.primary == base.self.name; }
 };
@@ -61,13 +67,16 @@ Done clear(const Step& step) {
   if (major_of(step.base) != step.record.from || step.record.is_switched())
     return std::unexpected(
         model::Error{.what = "the new version serves", .node = step.base.self.name});
-  auto done = stop_beside(step.other());
+  const bool keeps_copy = step.record.links && step.old_copy().is_intact();
+  auto done = keeps_copy ? Done{} : stop_beside(step.other());
   if (done) done = remove_version(step.other(), OtherFiles::go);
   if (done) done = ports::make_directories(step.record.archive_directory);
   // An interrupted pg_upgrade may have filled the tablespaces before it linked them.
   for (const auto& location : clone::used_locations(step.base.cluster.postgresql.data_directory))
     if (done && step.leads()) done = clone::clear_location(location, step.record.to);
+  if (done && step.record.online) done = step.old_copy().remove();
   if (done && step.record.online) done = drop_slots(step.serving());
+  if (done && step.record.links) done = step.old_copy().tidy();
   return done ? write_passfile(step.serving(), step.other()) : done;
 }
 
@@ -81,8 +90,14 @@ Done follow(const Step& step) {
 Done copy(const Step& step) {
   const auto cloned = clone::run(
       step.other(), {.primary = step.primary(), .on_progress = [](const clone::Progress&) {}});
-  return cloned ? follow(step) : model::without_value(cloned);
+  if (!cloned) return std::unexpected(cloned.error());
+  if (!step.record.links) return follow(step);
+  return make_links(old_copy_directory(step.record), step.record.data_directory);
 }
+
+Done copy_old(const Step& step) { return step.old_copy().make(); }
+Done seal(const Step& step) { return step.old_copy().seal(step.record.checkpoint); }
+Done tidy(const Step& step) { return step.old_copy().tidy(); }
 
 // Otherwise the shutdowns do the checkpoints' work while clients wait.
 Done ready(const Step& step) {
@@ -98,64 +113,16 @@ Done ready(const Step& step) {
     if (done && server.server.postmaster())
       if (const auto made = ask_column(server, {.text = "CHECKPOINT"}); !made)
         server.log.warn("{}", to_string(made.error()));
+  if (done && step.record.links && !step.record.is_switched()) done = step.old_copy().catch_up();
   if (done) done = serving.manager.set_paused(serving, true);
   return done ? model::without_value(pause(serving, model::kByUpgrade, kSwitchReason)) : done;
 }
 
 Done still(const Step& step) { return stop_manager(step.serving()); }
 
-// Only the primary needs its shutdown checkpoint. After that it may wait for a minute for a
-// connection that says nothing. The signal is quicker than the unit.
-Done stop_serving(const Context& serving) {
-  const auto may_end = [&] {
-    if (!serving.server.postmaster()) return true;
-    const auto control = serving.server.control_data(serving.deadline);
-    return control && (control->shut_down || control->was_standby);
-  };
-  serving.server.ask_to_stop();
-  (void)ports::wait_until(
-      may_end,
-      watching(within(serving, kOrderlyStopTimeout), observe::ServerWork::shutdown).deadline,
-      kShutdownPoll);
-  const auto done =
-      serving.server.stop(ports::StopMode::immediate, serving.deadline.within(kLastStopTimeout));
-  return done ? stop_manager(serving) : done;
-}
-
-// A standby that the user has promoted meanwhile has commits that the other version lacks. Only the
-// offline way back gives those up.
-Done check_not_promoted(const Step& step) {
-  if (step.leads() || (!step.record.online && step.record.leaving == step.record.to)) return {};
-  const auto control = step.base.server.control_data(step.base.deadline);
-  if (!control || control->was_standby) return model::without_value(control);
-  return std::unexpected(
-      model::Error{.what = "it was promoted meanwhile", .node = step.base.self.name});
-}
-
-// Without the primary's node, one that has the right version needs no restart. The user may even
-// have promoted it.
-bool is_left_running(const Step& step) {
-  if (!step.record.has_lost_primary() || major_of(step.base) != step.record.serving) return false;
-  const auto fence = read_fence(step.base);
-  return fence && (!*fence || (*fence)->reason != kSwitchReason);
-}
-
-// After a cut the node may have the files of either version, and either may run.
-Done halt(const Step& step) {
-  if (is_left_running(step)) return {};
-  if (auto may = check_not_promoted(step); !may) return may;
-  if (auto done = fence_for_switch(step.base); !done) return done;
-  const Context present = step.both.serving(major_of(step.base));
-  const Context absent = step.both.beside(step.record.from + step.record.to - major_of(step.base));
-  std::array<Done, 2> stopped;
-  step.base.runner.run({[&] { stopped[0] = stop_serving(present); },
-                        [&] {
-                          stopped[1] = stop_beside(absent);
-                          if (stopped[1])
-                            stopped[1] =
-                                absent.server.stop(ports::StopMode::immediate, absent.deadline);
-                        }});
-  return stopped[0] ? stopped[1] : stopped[0];
+Done fence_for_switch(const Step& step) {
+  return note_fence(step.base,
+                    {.reason = kSwitchReason, .operation = model::kByUpgrade, .held = true});
 }
 
 // The first commits must wait for standbys too, before any service has said so.
@@ -172,20 +139,77 @@ Done carry_settings(const Step& step) {
                            settings);
 }
 
-Done serve(const Step& step) {
-  if (is_left_running(step)) return {};
-  const Context serving = step.serving();
-  Done done;
-  // The unit may not have noticed yet that its server has ended.
-  if (major_of(step.base) == step.record.serving)
-    done = serving.server.stop(ports::StopMode::orderly, serving.deadline);
-  if (done) done = run_files_script(serving, {"serve", std::to_string(step.record.serving)});
-  if (done) done = carry_settings(step);
-  if (done) done = set_role(serving, step.primary());
-  if (done && step.record.serving != step.record.leaving) done = forget_primary(serving);
-  if (done) done = forget_slots(serving);
-  if (done) done = unfence(serving);
-  return done ? start_while_paused(serving) : done;
+class RealNode : public SwitchedNode {
+ public:
+  explicit RealNode(const Step& step) : step_(step) {}
+
+  [[nodiscard]] bool leads() const override { return step_.leads(); }
+  [[nodiscard]] int installed() const override { return major_of(step_.base); }
+
+  model::Result<bool> was_standby() override {
+    const auto control = step_.base.server.control_data(step_.base.deadline);
+    if (!control) return std::unexpected(control.error());
+    return control->was_standby;
+  }
+
+  bool awaits_start() override {
+    const auto fence = read_fence(step_.base);
+    return !fence || (*fence ? (*fence)->reason == kSwitchReason : !step_.base.server.postmaster());
+  }
+
+  Done fence() override { return fence_for_switch(step_); }
+
+  Done stop_both() override {
+    const Context absent = step_.both.beside(step_.record.from + step_.record.to - installed());
+    std::array<Done, 2> stopped;
+    step_.base.runner.run({[&] { stopped[0] = stop_serving(step_.both.serving(installed())); },
+                           [&] {
+                             stopped[1] = stop_beside(absent);
+                             if (stopped[1])
+                               stopped[1] =
+                                   absent.server.stop(ports::StopMode::immediate, absent.deadline);
+                           }});
+    return stopped[0] ? stopped[1] : stopped[0];
+  }
+
+  Done install() override {
+    const Context serving = step_.serving();
+    const Record& record = step_.record;
+    Done done;
+    // The unit may not have noticed yet that its server has ended.
+    if (installed() == record.serving)
+      done = serving.server.stop(ports::StopMode::orderly, serving.deadline);
+    if (done) done = run_files_script(serving, {"serve", std::to_string(record.serving)});
+    if (done) done = carry_settings(step_);
+    if (done) done = set_role(serving, step_.primary());
+    if (done && record.serving != record.leaving) done = forget_primary(serving);
+    return done ? forget_slots(serving) : done;
+  }
+
+  Done unfence_and_start() override {
+    const auto done = unfence(step_.serving());
+    return done ? start_while_paused(step_.serving()) : done;
+  }
+
+ private:
+  const Step& step_;
+};
+
+Done halt_here(const Step& step) {
+  RealNode node(step);
+  auto done = halt(node, step.record);
+  if (!done) done.error().node = step.base.self.name;
+  return done;
+}
+
+Done align_here(const Step& step) {
+  RealNode node(step);
+  return align(node, step.record);
+}
+
+Done serve_here(const Step& step) {
+  RealNode node(step);
+  return serve(node, step.record);
 }
 
 // The fence is still ours if the switch was given up for a primary that the user has promoted.
@@ -210,6 +234,7 @@ Done end_pause(const Step& step) {
 Done remove_other(const Step& step) {
   const Context other = step.other();
   auto done = stop_beside(other);
+  if (done) done = step.old_copy().remove();
   auto backups = backups_of(other);
   const bool has_data = other.server.control_data(other.deadline).has_value();
   if (done && has_data && other.cluster.backup.wanted() && step.record.is_switched())
@@ -258,19 +283,48 @@ struct NamedStep {
 };
 
 constexpr auto kNodeSteps = std::to_array<NamedStep>({{"clear", clear},
+                                                      {"copy-old", copy_old},
+                                                      {"seal", seal},
+                                                      {"tidy", tidy},
                                                       {"copy", copy},
                                                       {"ready", ready, pause_witness},
                                                       {"still", still},
-                                                      {"halt", halt},
-                                                      {"serve", serve, serve_witness},
+                                                      {"fence", fence_for_switch},
+                                                      {"halt", halt_here},
+                                                      {"align", align_here, serve_witness},
+                                                      {"serve", serve_here, serve_witness},
                                                       {"settle", settle, settle_witness},
                                                       {"resume", end_pause, end_pause},
                                                       {"follow", follow}});
 
 }  // namespace
 
-Done fence_for_switch(const Context& context) {
-  return note_fence(context, {.reason = kSwitchReason, .operation = "upgrade", .held = true});
+// The last checkpoint waits until each subscriber has confirmed everything, and some never do.
+// After it the server may wait for a minute for a connection that says nothing. The signal is
+// quicker than the unit.
+Done stop_serving(const Context& serving, ports::Duration for_standbys) {
+  const auto may_end = [&] {
+    if (!serving.server.postmaster()) return true;
+    const auto control = serving.server.control_data(serving.deadline);
+    return control && (control->shut_down || control->was_standby);
+  };
+  const auto senders =
+      ask_column(within(serving, kSendersQuestionTimeout),
+                 {.text = "SELECT pid FROM pg_stat_activity"
+                          " WHERE backend_type = 'walsender' AND datid IS NOT NULL"});
+  serving.server.ask_to_stop();
+  if (senders &&
+      !ports::wait_until(may_end, serving.deadline.within(kSubscribersGrace), kShutdownPoll))
+    for (const auto& sender : *senders)
+      serving.server.end_backend(model::parse_number<int>(sender).value_or(0));
+  (void)ports::wait_until(
+      may_end,
+      watching(within(serving, kOrderlyStopTimeout), observe::ServerWork::shutdown).deadline,
+      kShutdownPoll);
+  std::ignore = serving.server.ends_within(serving.deadline.within(for_standbys));
+  const auto done =
+      serving.server.stop(ports::StopMode::immediate, serving.deadline.within(kLastStopTimeout));
+  return done ? stop_manager(serving) : done;
 }
 
 Done take_step(const Context& context, std::string_view step, const Record& record) {
@@ -287,22 +341,17 @@ Done take_step(const Context& context, std::string_view step, const Record& reco
   return take == nullptr ? Done{} : take({context, record, *both});
 }
 
-std::vector<const model::Node*> Crew::members() const {
+std::vector<const model::Node*> AgentCrew::members() {
   auto nodes = peers(context_);
-  std::erase_if(nodes, [&](const model::Node* node) { return node->name == record_.lost; });
+  std::erase_if(nodes, [&](const model::Node* node) { return node->name == record().lost; });
   return nodes;
 }
 
-Done Crew::on_self(std::string_view step) {
-  ++record_.serial;
-  return take_step(context_, step, record_);
-}
-
-Done Crew::on_peers(std::string_view step, const ports::Deadline& deadline) {
+Done AgentCrew::on_peers(std::string_view step, const ports::Deadline& deadline) {
   Context bounded = context_;
   bounded.deadline = deadline;
   const nlohmann::json request{
-      {"operation", "upgrade"}, {"step", step}, {"record", to_json(record_)}};
+      {"operation", "upgrade"}, {"step", step}, {"record", to_json(record())}};
   for (const auto& answer :
        ports::at_once(context_.runner, members(),
                       [&](const model::Node* node) { return ask_agent(bounded, *node, request); }))
@@ -310,11 +359,11 @@ Done Crew::on_peers(std::string_view step, const ports::Deadline& deadline) {
   return {};
 }
 
-// This node's record is never older than another's.
-Done Crew::on_all(std::string_view step) {
-  if (auto done = on_self("note"); !done) return done;
+Done AgentCrew::order(Whom whom, std::string_view step) {
+  if (whom == Whom::self) return take_step(context_, step, record());
+  if (whom == Whom::peers) return on_peers(step, context_.deadline.within(kOrderlyStopTimeout));
   std::array<Done, 2> done;
-  context_.runner.run({[&] { done[0] = take_step(context_, step, record_); },
+  context_.runner.run({[&] { done[0] = take_step(context_, step, record()); },
                        [&] { done[1] = on_peers(step, context_.deadline); }});
   return done[0] ? done[1] : done[0];
 }

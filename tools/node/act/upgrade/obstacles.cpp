@@ -12,8 +12,10 @@
 #include "model/lower_case.hpp"
 #include "model/parse.hpp"
 #include "node/act/clone/tablespaces.hpp"
+#include "node/act/upgrade/following.hpp"
 #include "node/act/upgrade/mirror.hpp"
-#include "node/act/upgrade/pg_upgrade.hpp"
+#include "node/act/upgrade/obstacle_queries.hpp"
+#include "node/act/upgrade/schema_trial.hpp"
 #include "node/act/upgrade/server_beside.hpp"
 #include "node/observe/sql_values.hpp"
 
@@ -23,66 +25,14 @@ namespace {
 
 using model::UpgradeStage;
 
-// The rows of these queries are the id of a precondition and what breaks it.
+constexpr const char* kSizesOfDatabase =
+    "SELECT unnest(ARRAY[count(*), coalesce(sum(pg_relation_size(oid)) FILTER (WHERE "
+    "relpersistence = 'u'), 0)])"
+    " FROM pg_class WHERE oid >= 16384";
 
-// From 17 on pg_upgrade takes along the slots whose clients have read everything.
-constexpr const char* kClusterObstacles = R"(
-  SELECT 'upgrade.slots', slot_name::text FROM pg_replication_slots
-   WHERE slot_type = 'logical' AND NOT temporary AND NOT starts_with(slot_name, 'pgmahout_upgrade_')
-     AND ($1::bool OR current_setting('server_version_num')::int < 170000)
-  UNION ALL
-  SELECT 'upgrade.subscriptions', subname FROM pg_subscription WHERE subname <> 'pgmahout_upgrade'
-  UNION ALL
-  SELECT 'upgrade.transactions', format('the prepared transaction %L', gid) FROM pg_prepared_xacts
-   WHERE prepared < now() - interval '15 s'
-  UNION ALL
-  SELECT 'upgrade.transactions', format('process %s of %s has written for %s', pid, usename, date_trunc('second', now() - xact_start))
-    FROM pg_stat_activity WHERE $1 AND backend_xid IS NOT NULL AND xact_start < now() - interval '15 s'
-  UNION ALL
-  SELECT 'upgrade.wal_level', 'it is ' || setting FROM pg_settings WHERE $1 AND name = 'wal_level' AND setting <> 'logical'
-  UNION ALL
-  SELECT 'upgrade.copyable', format('the tablespace %I', spcname) FROM pg_tablespace WHERE $1 AND oid >= 16384
-  UNION ALL
-  SELECT 'upgrade.copyable', 'the jobs of ' || library[1]
-    FROM regexp_matches(current_setting('shared_preload_libraries'), 'pg_cron|timescaledb|citus|pglogical|\w+_bgw', 'g')
-      AS library WHERE $1
-  UNION ALL
-  SELECT 'upgrade.capacity', format('%s is %s, and %s are needed', name, setting, databases + more)
-    FROM (SELECT count(*) FROM pg_database WHERE datallowconn AND NOT datistemplate) AS counted (databases),
-         (SELECT count(*) + 1 FROM pg_replication_slots WHERE NOT starts_with(slot_name, 'pgmahout_upgrade_')) AS used (slots),
-         LATERAL (VALUES ('max_replication_slots', slots), ('max_wal_senders', slots + 1), ('max_worker_processes', 2))
-           AS needs (name, more)
-    JOIN pg_settings USING (name) WHERE $1 AND setting::int < databases + more)";
-
-// A subscriber finds a row of a table with the identity FULL by comparing every column.
-constexpr const char* kDatabaseObstacles = R"(
-  WITH tables AS ({})
-  SELECT 'upgrade.identity', name FROM tables t
-   WHERE relpersistence = 'p' AND relreplident <> 'f' AND NOT EXISTS (
-     SELECT FROM pg_index WHERE indrelid = t.oid AND indimmediate AND indisvalid
-        AND CASE relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END)
-  UNION ALL
-  SELECT 'upgrade.identity', format('%s (its column %I cannot be compared, so it needs a key)', name, attname)
-    FROM tables t JOIN pg_attribute ON attrelid = t.oid AND attnum > 0 JOIN pg_type y ON y.oid = atttypid
-   WHERE relreplident = 'f' AND coalesce(nullif(typbasetype, 0), atttypid)::regtype::text
-         ~ '^(json|jsonpath|xml|point|line|lseg|box|path|polygon|circle)(\[\])?$'
-  UNION ALL
-  SELECT 'upgrade.unlogged', name FROM tables WHERE relpersistence = 'u'
-  UNION ALL
-  SELECT 'upgrade.large_objects', count(*) || ' of them' FROM pg_largeobject_metadata HAVING count(*) > 0
-  UNION ALL
-  SELECT 'upgrade.copyable', format('the trigger %I on %s, which fires on replicas', tgname, name)
-    FROM tables t JOIN pg_trigger ON tgrelid = t.oid WHERE tgenabled IN ('A', 'R') AND NOT tgisinternal)";
-
-constexpr const char* kMirrorObstacles = R"(
-  SELECT 'upgrade.follows', CASE WHEN slot_name IS NULL THEN 'it has no slot'
-                                 WHEN wal_status = 'lost' THEN 'its slot has lost WAL'
-                                 ELSE 'its subscription does not run' END
-    FROM current_database() AS datname LEFT JOIN pg_replication_slots ON slot_name = {}
-   WHERE active IS NOT TRUE OR wal_status = 'lost'
-  UNION ALL
-  SELECT 'upgrade.follows', 'it does not refuse DDL'
-   WHERE (SELECT count(*) FROM pg_event_trigger WHERE evtname ~ '^pgmahout_upgrade_' AND evtenabled = 'A') <> 3)";
+ports::Query identity_obstacles(const Record& record) {
+  return {.text = fmt::format(kIdentityObstacles, kUsersTables, record.to)};
+}
 
 constexpr const char* kExtensionFiles =
     "SELECT '/extension/' || extname || '.control' FROM pg_extension";
@@ -126,7 +76,7 @@ class Survey {
 
  private:
   void add(const std::string& rule, const std::string& what) {
-    facts_.obstacles[rule].push_back(what);
+    (rule == "note" ? facts_.notes : facts_.obstacles[rule]).push_back(what);
   }
   void add_here(const std::string& rule, const std::string& what) {
     add(rule, context_.self.name + ": " + what);
@@ -208,10 +158,10 @@ class Survey {
         [&](const std::string&, ports::SqlSession& session) {
           const auto found = ask_column(context_, session, {.text = kExtensionFiles});
           if (found) files.insert(found->begin(), found->end());
-          const auto count = ask_column(
-              context_, session, {.text = "SELECT count(*) FROM pg_class WHERE oid >= 16384"});
-          if (count)
-            facts_.relations += model::parse_number<std::int64_t>(count->at(0)).value_or(0);
+          if (const auto sizes = ask_column(context_, session, {.text = kSizesOfDatabase})) {
+            facts_.relations += model::parse_number<std::int64_t>(sizes->at(0)).value_or(0);
+            facts_.unlogged_bytes += model::parse_number<std::int64_t>(sizes->at(1)).value_or(0);
+          }
           ++facts_.databases;
           return model::without_value(found);
         },
@@ -233,24 +183,59 @@ class Survey {
       if (!tablespace.location.empty()) in_place[tablespace.location] = tablespace.location;
     }
     std::error_code failure;
-    if (facts_.record && std::filesystem::exists(wanted_.data_directory, failure)) return {};
+    for (const auto& made : {wanted_.data_directory, old_copy_directory(wanted_)})
+      if (facts_.record && std::filesystem::exists(made, failure)) return {};
     if (const auto fits = clone::check_space(*tablespaces, in_place, wanted_.data_directory); !fits)
       add_here("upgrade.room", fits.error().what);
     return {};
   }
 
+  [[nodiscard]] std::vector<std::optional<std::string>> way() const {
+    return {wanted_.online ? "t" : "f", std::to_string(wanted_.to)};
+  }
+
+  // A copy, its replay and pg_upgrade, at the speeds of a modest machine.
+  [[nodiscard]] std::int64_t seconds_of_build() const {
+    constexpr std::int64_t kBytesPerSecond = std::int64_t{80} << 20U;
+    constexpr std::int64_t kRelationsPerSecond = 100;
+    return facts_.bytes / kBytesPerSecond + facts_.relations / kRelationsPerSecond +
+           2 * facts_.databases;
+  }
+
+  [[nodiscard]] Done look_at_database(const std::string& database, ports::SqlSession& session,
+                                      bool is_template) {
+    const std::string prefix = database + ": ";
+    auto done = add_rows(session,
+                         {fmt::format(kDatabaseObstacles, kUsersTables),
+                          {wanted_.online && !is_template ? "t" : "f", std::to_string(wanted_.to)}},
+                         prefix);
+    if (!done || !wanted_.online) return done;
+    if (is_template)
+      return add_rows(session, {.text = fmt::format(kTemplateObstacle, kUsersTables)}, prefix);
+    done = add_rows(session, identity_obstacles(wanted_), prefix);
+    if (!done || wanted_.stage != UpgradeStage::built) return done;
+    return add_rows(
+        session, {.text = fmt::format(kMirrorObstacles, slot_name_sql(wanted_.serving))}, prefix);
+  }
+
   [[nodiscard]] Done look_at_data() {
     const auto session = open_session(context_);
-    if (!session) return std::unexpected(session.error());
-    auto done = add_rows(**session, {kClusterObstacles, {wanted_.online ? "t" : "f"}}, "");
-    if (!done || !wanted_.online) return done;
-    return in_each_database(context_, [&](const std::string& database, ports::SqlSession& in) {
-      auto added =
-          add_rows(in, {.text = fmt::format(kDatabaseObstacles, kUsersTables)}, database + ": ");
-      if (!added || wanted_.stage != UpgradeStage::built) return added;
-      return add_rows(in, {.text = fmt::format(kMirrorObstacles, slot_name_sql(wanted_.serving))},
-                      database + ": ");
-    });
+    const auto replicated = databases_of(context_);
+    if (!session || !replicated)
+      return session ? model::without_value(replicated) : model::without_value(session);
+    auto done = add_rows(**session, {kClusterObstacles, way()}, "");
+    if (done && wanted_.online && wanted_.stage != UpgradeStage::built)
+      done = add_rows(**session, {kWriteRateObstacle, {std::to_string(seconds_of_build())}}, "");
+    if (done)
+      done = in_each_database(
+          context_,
+          [&](const std::string& database, ports::SqlSession& in) {
+            return look_at_database(database, in, std::ranges::count(*replicated, database) == 0);
+          },
+          true);
+    if (const auto late = facts_.obstacles.find("upgrade.follows"); late != facts_.obstacles.end())
+      late->second.back() += last_error_beside(context_);
+    return done;
   }
 
   [[nodiscard]] Done try_other_version(bool is_primary) {
@@ -269,12 +254,10 @@ class Survey {
       return {};
     const auto beginnings = ask_beginnings(context_, wanted_.to);
     if (!beginnings) return std::unexpected(beginnings.error());
-    const std::string scratch = wanted_.data_directory + ".pgmahout-new";
-    const auto fits =
-        run_pg_upgrade({context_, other, *beginnings, context_.cluster.postgresql.data_directory,
-                        scratch, Transfer::check});
-    if (!fits) add("upgrade.pg_upgrade", fits.error().what);
-    return remove_data(context_, scratch, wanted_.to);
+    const auto notes = try_schema(context_, both->trial(), *beginnings);
+    if (!notes) add("upgrade.pg_upgrade", notes.error().what);
+    for (const auto& note : notes.value_or(Notes{})) add("note", note);
+    return {};
   }
 
   void look_beside(const Context& other, bool is_primary) {
@@ -303,7 +286,8 @@ model::Result<model::UpgradeFacts> look(const Context& context) {
                              .serving = major_of(context),
                              .data_directory = postgresql.data_directory,
                              .archive_directory = postgresql.archive_directory,
-                             .transaction = next.value_or(0)};
+                             .transaction = next.value_or(0),
+                             .can_link = true};
 }
 
 model::Result<model::UpgradeFacts> check(const Context& context, const Record& wanted) {
@@ -311,12 +295,10 @@ model::Result<model::UpgradeFacts> check(const Context& context, const Record& w
   return facts ? Survey(context, wanted, std::move(*facts)).run() : facts;
 }
 
-Done check_identities(const Context& context, ports::SqlSession& session) {
-  const auto names =
-      ask_column(context, session,
-                 {.text = fmt::format(
-                      "SELECT name FROM ({}) AS found (rule, name) WHERE rule = 'upgrade.identity'",
-                      fmt::format(kDatabaseObstacles, kUsersTables))});
+Done check_identities(const Context& context, ports::SqlSession& session, const Record& record) {
+  const auto names = ask_column(
+      context, session,
+      {.text = "SELECT name FROM (" + identity_obstacles(record).text + ") AS found (rule, name)"});
   if (!names || names->empty()) return model::without_value(names);
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::refused,

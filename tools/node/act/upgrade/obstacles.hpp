@@ -12,6 +12,7 @@ namespace pgmahout::act::upgrade {
                                                        const Record& wanted);
 
 /// Refused if the database has a table that would refuse changes once it is published.
-[[nodiscard]] Done check_identities(const Context& context, ports::SqlSession& session);
+[[nodiscard]] Done check_identities(const Context& context, ports::SqlSession& session,
+                                    const Record& record);
 
 }  // namespace pgmahout::act::upgrade

@@ -28,10 +28,10 @@ constexpr const char* kBeginnings = R"(
                 WHEN $1::bool THEN '--no-data-checksums' END])
     FROM pg_database WHERE datname = 'template0')";
 
-// Databases and roles may have settings that would stop pg_dump or pg_restore.
-constexpr const char* kPlainSessions =
-    "-c role=none -c statement_timeout=0 -c lock_timeout=0 -c default_transaction_read_only=off"
-    " -c default_transaction_isolation=read\\ committed -c idle_in_transaction_session_timeout=0";
+// Before 17 pg_upgrade leaves all slots behind.
+constexpr const char* kOldestWalOfSlots = R"(
+  SELECT pg_walfile_name(min(coalesce(restart_lsn, pg_current_wal_lsn()))) FROM pg_replication_slots
+   WHERE slot_type = 'logical' AND NOT pg_is_in_recovery() AND current_setting('server_version_num')::int >= 170000)";
 
 std::string work_directory(const Conversion& conversion) {
   return home_of(conversion.new_version) + "/pg_upgrade";
@@ -49,25 +49,60 @@ bool is_complaint(const std::string& line) {
 }
 
 // Before 15 the files lie in the working directory.
+void add_reports(const Conversion& conversion, bool with_logs, std::string& reason) {
+  std::error_code failure;
+  for (const auto& directory :
+       {work_directory(conversion), conversion.new_data + "/pg_upgrade_output.d"})
+    for (const auto& entry : fs::recursive_directory_iterator(directory, failure)) {
+      const auto kind = entry.path().extension();
+      if (kind != ".txt" && !(with_logs && kind == ".log")) continue;
+      std::istringstream file(ports::read_file(entry.path()).value_or(""));
+      for (std::string line; std::getline(file, line);)
+        if (kind == ".txt" || is_complaint(line)) add_line(reason, line);
+    }
+}
+
+bool is_telling(const std::string& line) {
+  return !line.starts_with("---") && !line.contains("pg_upgrade_output.d");
+}
+
 std::string reason_of(const Conversion& conversion, const ports::ShellResult& result) {
   std::string reason;
   std::istringstream lines(result.output + result.errors);
   for (std::string line; std::getline(lines, line);)
     if (line.ends_with(" ok"))
       reason.clear();
-    else if (!line.starts_with("---") && !line.contains("pg_upgrade_output.d"))
+    else if (is_telling(line))
       add_line(reason, line);
-  std::error_code failure;
-  for (const auto& directory :
-       {work_directory(conversion), conversion.new_data + "/pg_upgrade_output.d"})
-    for (const auto& entry : fs::recursive_directory_iterator(directory, failure)) {
-      const auto kind = entry.path().extension();
-      if (kind != ".txt" && kind != ".log") continue;
-      std::istringstream file(ports::read_file(entry.path()).value_or(""));
-      for (std::string line; std::getline(file, line);)
-        if (kind == ".txt" || is_complaint(line)) add_line(reason, line);
-    }
+  add_reports(conversion, true, reason);
   return reason;
+}
+
+// The text of a warning follows its check, up to the next one.
+Notes warnings_of(const Conversion& conversion, const ports::ShellResult& result) {
+  std::string warnings;
+  bool is_in_warning = false;
+  std::istringstream lines(result.output);
+  for (std::string line; std::getline(lines, line);)
+    if (line.ends_with(" warning") || line.ends_with(" ok") || line.starts_with("Checking "))
+      is_in_warning = line.ends_with(" warning");
+    else if (is_in_warning && is_telling(line))
+      add_line(warnings, line);
+  if (warnings.empty()) return {};
+  add_reports(conversion, false, warnings);
+  return {"pg_upgrade warns: " + warnings};
+}
+
+std::vector<std::string> slots_named_in(std::string_view reason) {
+  constexpr std::string_view kBeforeName = "The slot \"";
+  std::vector<std::string> names;
+  for (auto at = reason.find(kBeforeName); at != std::string::npos; at = reason.find(kBeforeName)) {
+    reason.remove_prefix(at + kBeforeName.size());
+    const auto end = reason.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_");
+    if (end > 0 && end != std::string::npos && reason[end] == '"')
+      names.emplace_back(reason.substr(0, end));
+  }
+  return names;
 }
 
 Done make_empty_cluster(const Conversion& conversion) {
@@ -114,6 +149,8 @@ model::Result<ports::Command> pg_upgrade_command(const Conversion& conversion) {
                "--username=" + beginnings.superuser,
                fmt::format("--jobs={}", std::max(1U, std::thread::hardware_concurrency()))},
       .environment = {{"LC_ALL", "C"}, {"PGOPTIONS", kPlainSessions}}};
+  // Otherwise it removes the lists that its warnings refer to.
+  command.argv.emplace_back("--retain");
   if (transfer == Transfer::check) command.argv.emplace_back("--check");
   if (transfer == Transfer::link) command.argv.emplace_back("--link");
   return command;
@@ -127,23 +164,47 @@ model::Result<Beginnings> ask_beginnings(const Context& serving, int new_major) 
   if (!words) return std::unexpected(words.error());
   std::erase(*words, "");
   if (words->empty()) return std::unexpected(model::Error{.what = "there is no template0"});
-  return Beginnings{words->front(), {words->begin() + 1, words->end()}};
+  const auto oldest_wal = ask_column(serving, {.text = kOldestWalOfSlots});
+  if (!oldest_wal) return std::unexpected(oldest_wal.error());
+  return Beginnings{words->front(), {words->begin() + 1, words->end()}, oldest_wal->at(0)};
 }
 
-Done run_pg_upgrade(const Conversion& conversion) {
+model::Result<Notes> run_pg_upgrade(const Conversion& conversion) {
   const Context& next = conversion.new_version;
-  if (auto done = make_empty_cluster(conversion); !done) return done;
+  if (auto done = make_empty_cluster(conversion); !done) return std::unexpected(done.error());
   auto command = pg_upgrade_command(conversion);
   if (!command) return std::unexpected(command.error());
   command->is_long = true;
   const auto result = next.shell.run({.node = next.self.name}, *command, next.deadline);
-  if (result && result->exit_status == 0) return {};
+  if (result && result->exit_status == 0) {
+    auto warnings = warnings_of(conversion, *result);
+    // The dumps there may hold secrets.
+    auto done = ports::remove_tree(conversion.new_data + "/pg_upgrade_output.d");
+    if (done) done = ports::remove_tree(work_directory(conversion));
+    if (!done) return std::unexpected(done.error());
+    return warnings;
+  }
   if (!result)
     return std::unexpected(model::Error{.kind = result.error().kind,
                                         .what = "pg_upgrade did not end: " + result.error().what,
                                         .node = next.self.name});
   return std::unexpected(model::Error{.what = "pg_upgrade says: " + reason_of(conversion, *result),
                                       .node = next.self.name});
+}
+
+// Only a stopped server shows which slots have unread changes. It reads its slots when it starts.
+model::Result<Notes> run_pg_upgrade_without_late_slots(const Conversion& conversion) {
+  Notes dropped;
+  while (true) {
+    auto notes = run_pg_upgrade(conversion);
+    if (notes) notes->insert(notes->end(), dropped.begin(), dropped.end());
+    const auto before = dropped.size();
+    std::error_code failure;
+    for (const auto& slot : slots_named_in(notes ? "" : notes.error().what))
+      if (fs::remove_all(conversion.old_data + "/pg_replslot/" + slot, failure) > 0 && !failure)
+        dropped.push_back(fmt::format("the slot {} had unread changes, and is given up", slot));
+    if (dropped.size() == before) return notes;
+  }
 }
 
 }  // namespace pgmahout::act::upgrade

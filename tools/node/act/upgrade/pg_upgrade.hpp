@@ -8,10 +8,16 @@
 
 namespace pgmahout::act::upgrade {
 
+/// Databases and roles may have settings that would stop pg_dump or pg_restore.
+inline constexpr const char* kPlainSessions =
+    "-c role=none -c statement_timeout=0 -c lock_timeout=0 -c default_transaction_read_only=off"
+    " -c default_transaction_isolation=read\\ committed -c idle_in_transaction_session_timeout=0";
+
 /// initdb must repeat the old cluster's superuser and options.
 struct Beginnings {
   std::string superuser;
   std::vector<std::string> initdb_options;
+  std::string oldest_wal;  ///< the first file that a logical slot needs; empty: none
 };
 
 /// Asks the running old server.
@@ -33,7 +39,11 @@ struct Conversion {
   Transfer transfer;
 };
 
-/// Runs initdb and pg_upgrade. An error has pg_upgrade's reason and its list of objects.
-[[nodiscard]] Done run_pg_upgrade(const Conversion& conversion);
+/// Runs initdb and pg_upgrade, and returns its warnings. An error has its reason and its list of
+/// objects.
+[[nodiscard]] model::Result<Notes> run_pg_upgrade(const Conversion& conversion);
+
+/// The same, but drops the logical slots that pg_upgrade objects to. The notes name them.
+[[nodiscard]] model::Result<Notes> run_pg_upgrade_without_late_slots(const Conversion& conversion);
 
 }  // namespace pgmahout::act::upgrade

@@ -5,7 +5,7 @@
 
 #include "model/parse.hpp"
 #include "node/act/upgrade/carry_over.hpp"
-#include "node/act/upgrade/mirror.hpp"
+#include "node/act/upgrade/last_writes.hpp"
 
 namespace pgmahout::act::upgrade {
 
@@ -99,7 +99,7 @@ Done rehearse_cluster(const Context& serving, const Context& other, ports::SqlSe
   const auto target = open_session(other);
   if (!target) return std::unexpected(target.error());
   auto done = catch_up(within(serving, kRehearsalCatchUp), source);
-  if (done) done = carry_roles(serving, source, **target);
+  if (done) done = carry_roles(serving, source, other, **target);
   return done ? await_standbys(within(other, kRehearsalCatchUp), **target) : done;
 }
 
@@ -112,6 +112,8 @@ model::Result<std::string> rehearse_switch(const Context& context, const Record&
   const Context other = both->beside(record.other());
   const auto watcher = open_session(context);
   if (!watcher) return std::unexpected(watcher.error());
+  on_step("comparing the schemas");
+  if (auto done = foresee_switch(context, record); !done) return std::unexpected(done.error());
   on_step("waiting for the copy and its standbys to catch up");
   if (auto done = rehearse_cluster(context, other, **watcher); !done)
     return std::unexpected(done.error());

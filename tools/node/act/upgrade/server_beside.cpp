@@ -75,19 +75,51 @@ void add_options(std::vector<std::string>& options, const model::Parameters& par
 
 // The WAL is archived as ever, so that the backups have no gap if this version serves again.
 model::Parameters parameters_beside(const Context& beside) {
-  return {{"port", std::to_string(beside.cluster.postgresql.port)},
-          {"archive_mode", "on"},
+  return {{"archive_mode", "on"},
           {"archive_command",
            kept_file(major_of(beside), render::archive_script(beside.layout)) + " %p %f"},
           {"default_transaction_read_only", "on"},
-          {"max_logical_replication_workers", "64"},
+          {"max_logical_replication_workers", "4096"},  // max_worker_processes is the limit
           {"wal_receiver_timeout", "60s"},
           {"wal_sender_timeout", "60s"},
           // A switch waits until a subscription's last commit is flushed.
           {"wal_writer_delay", "10ms"}};
 }
 
+// status reads the files, because postgres may not read the journal.
+model::Parameters port_and_log(const Context& beside) {
+  return {{"port", std::to_string(beside.cluster.postgresql.port)},
+          {"logging_collector", "on"},
+          {"log_destination", "stderr,syslog"},
+          {"log_directory", logs_beside(beside)},
+          {"log_filename", "%a.log"},
+          {"log_rotation_age", "1d"},
+          {"log_truncate_on_rotation", "on"},
+          {"log_error_verbosity", "default"},
+          {"log_line_prefix", "%m [%p] %b: "},
+          {"lc_messages", "C"}};
+}
+
+void allow_removal_of_tablespaces(const std::string& data_directory) {
+  std::error_code missing;
+  std::filesystem::permissions(data_directory + "/pg_tblspc", std::filesystem::perms::owner_write,
+                               std::filesystem::perm_options::add, missing);
+}
+
 }  // namespace
+
+std::string logs_beside(const Context& context) { return home_of(context) + "/log"; }
+
+Done pg_ctl(const Context& version, const std::string& data,
+            const std::vector<std::string>& words) {
+  const std::string log = home_of(version) + "/copy.log";
+  ports::Command command{.argv = {version.layout.postgresql_bin + "/pg_ctl", "--pgdata=" + data,
+                                  "--log=" + log, "--timeout=86400"}};
+  command.argv.insert(command.argv.end(), words.begin(), words.end());
+  auto done = model::without_value(run_program(version, command));
+  if (!done) done.error().hint = "see " + log;
+  return done;
+}
 
 // The command line wins over postgresql.auto.conf.
 model::Result<std::vector<std::string>> closed_options(const Context& beside) {
@@ -145,12 +177,21 @@ Done set_role(const Context& context, const model::Node& primary) {
 
 Done start_beside(const Context& beside, const model::Node& primary) {
   if (beside.server.postmaster()) return {};
+  const auto done = set_role(beside, primary);
+  return done ? run_beside(beside, parameters_beside(beside)) : done;
+}
+
+Done run_beside(const Context& beside, const model::Parameters& more) {
+  if (beside.server.postmaster()) return {};
   auto argv = closed_options(beside);
   if (!argv) return std::unexpected(argv.error());
-  add_options(*argv, parameters_beside(beside));
+  // The configuration names the directory of the version's own data.
+  add_options(*argv, {{"data_directory", beside.cluster.postgresql.data_directory}});
+  add_options(*argv, port_and_log(beside));
+  add_options(*argv, more);
   argv->insert(argv->begin(), {beside.layout.postgresql_bin + "/postgres", "-D",
                                beside.cluster.postgresql.data_directory});
-  auto done = set_role(beside, primary);
+  auto done = ports::remove_tree(logs_beside(beside));
   if (done)
     done = ports::write_file(home_of(beside) + kStartScript, "exec " + ports::quote(*argv) + "\n");
   return done ? beside.server.start(beside.deadline) : done;
@@ -189,6 +230,11 @@ Done check_settings(const Context& beside, const std::string& settings) {
                    .hint = "remove it with ALTER SYSTEM RESET"});
 }
 
+Done remove_links_to_tablespaces(const std::string& data_directory) {
+  allow_removal_of_tablespaces(data_directory);
+  return ports::remove_tree(data_directory + "/pg_tblspc");
+}
+
 Done remove_data(const Context& context, const std::string& directory, int major,
                  OtherFiles others) {
   constexpr ports::Duration kEndTimeout{20000};
@@ -201,6 +247,7 @@ Done remove_data(const Context& context, const std::string& directory, int major
   for (const auto& location : clone::used_locations(directory))
     if (done) done = clone::clear_location(location, major);
   if (!done) return done;
+  allow_removal_of_tablespaces(directory);
   return others == OtherFiles::stay ? remove_entries_of_data(directory)
                                     : ports::remove_tree(directory);
 }

@@ -22,6 +22,16 @@ namespace pgmahout::act::upgrade {
 /// Starts it in that role, now and at every boot. A running one is left alone.
 [[nodiscard]] Done start_beside(const Context& beside, const model::Node& primary);
 
+/// Starts the stopped data as they are, now and at every boot, with these further parameters.
+[[nodiscard]] Done run_beside(const Context& beside, const model::Parameters& more);
+
+/// The directory with its log of the last week.
+[[nodiscard]] std::string logs_beside(const Context& context);
+
+/// For a server that lives no longer than the command.
+[[nodiscard]] Done pg_ctl(const Context& version, const std::string& data,
+                          const std::vector<std::string>& words);
+
 /// Stops whichever version runs beside, also for the next boot.
 [[nodiscard]] Done stop_beside(const Context& beside);
 
@@ -33,6 +43,9 @@ namespace pgmahout::act::upgrade {
 
 /// The fate of files in a data directory that neither PostgreSQL nor pgmahout has made.
 enum class OtherFiles : std::uint8_t { go, stay };
+
+/// Removes the links alone, and nothing of what they lead to.
+[[nodiscard]] Done remove_links_to_tablespaces(const std::string& data_directory);
 
 /// Removes the data in that directory with their tablespaces. A server on them is ended first.
 [[nodiscard]] Done remove_data(const Context& context, const std::string& directory, int major,

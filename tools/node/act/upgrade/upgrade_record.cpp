@@ -20,10 +20,11 @@ Done write_record(const Context& context, const Record& record) {
   return context.store.write(model::kUpgradeRecord, model::to_line(to_json(record)) + "\n");
 }
 
-std::optional<model::Trouble> as_trouble(const Context& context) {
-  const auto found = read_record(context).value_or(std::nullopt);
-  if (!found) return std::nullopt;
-  const Record& record = *found;
+void tell_notes(const OnStep& on_step, const Notes& notes) {
+  for (const auto& note : notes) on_step(std::string(model::kNoteStep) + note);
+}
+
+model::Trouble as_trouble(const Record& record) {
   if (record.stage == model::UpgradeStage::switching)
     return model::Trouble{
         .topic = model::kSwitchTrouble,

@@ -1,3 +1,4 @@
+#include "node/act/upgrade/aftercare.hpp"
 #include "node/act/upgrade/new_version.hpp"
 #include "node/act/upgrade/obstacles.hpp"
 #include "node/act/upgrade/rehearsal.hpp"
@@ -39,14 +40,17 @@ model::Result<void> lead_upgrade(const UpgradeRequest& request, const model::Upg
   const auto& context = session.context;
   const act::OnStep on_step = session.on_step();
   if (request.step == "publish") return steps::prepare_mirror(context, record);
-  if (request.step == "build") return steps::build_online(context, record, on_step);
+  if (request.step == "build")
+    return (record.links ? steps::build_copies : steps::build_online)(context, record, on_step);
   if (request.step == "mirror") return steps::resume_mirror(context, record);
   if (request.step == "recover") return steps::recover_switch(context, record, on_step);
-  if (request.step == "extensions") return steps::update_extensions(context);
+  if (request.step == "extensions") {
+    steps::tell_notes(on_step, steps::update_extensions(context));
+    return {};
+  }
   if (request.step == "switch")
     return steps::switch_version(context, record,
-                                 {.target = record.other(),
-                                  .limit = std::chrono::seconds(request.seconds),
+                                 {.limit = std::chrono::seconds(request.seconds),
                                   .end_transactions = request.end_transactions},
                                  on_step);
   if (request.step != "rehearse") return steps::take_step(context, request.step, record);

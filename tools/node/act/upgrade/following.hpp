@@ -1,0 +1,16 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "node/act/upgrade/upgrade_record.hpp"
+
+namespace pgmahout::act::upgrade {
+
+/// The last error of this node's server beside, as "; its last error: ...". Empty if it has none.
+[[nodiscard]] std::string last_error_beside(const Context& context);
+
+/// What status says about an open upgrade, and about a copy that has stopped following.
+[[nodiscard]] std::vector<model::Trouble> troubles(const Context& context);
+
+}  // namespace pgmahout::act::upgrade
