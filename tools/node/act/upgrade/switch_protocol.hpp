@@ -10,10 +10,9 @@
 #include "model/control_data.hpp"
 #include "node/act/upgrade/upgrade_record.hpp"
 
-// Who may write while a cluster changes its major version. No node starts the other version before
-// all are fenced and stopped, and have recorded the change. So the two versions never serve
-// together, wherever a run is cut off. All work lies behind three interfaces, so that the
-// simulation runs this code too.
+// This protocol decides which version may write. No node starts the other version before all are
+// fenced and stopped, and have recorded the change. So the two versions never serve together,
+// wherever a run is cut off. Three interfaces do the work, so the simulation runs this code too.
 namespace pgmahout::act::upgrade {
 
 /// Gives the orders of node_steps.hpp, on the node with the primary, or on any if that one is lost.
