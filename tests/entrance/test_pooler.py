@@ -10,7 +10,7 @@ from failoverlib import address, kinds, lab, site
 from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, STACK, run, wait_for
 from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from steps import ask, changed, clients_home, is_healthy, keep_authority, printed, session
+from steps import ask, changed, clients_home, console, is_healthy, keep_authority, printed, session
 
 TABLES = """drop table if exists written;
 create table written (client text, id int);
@@ -35,11 +35,6 @@ def cluster(cluster):
 def pooled(cluster):
     is_healthy(cluster)
     return printed(cluster)["pooled"]
-
-
-def console(cluster, host, command):
-    return cluster.on(host, *AS_POSTGRES, "psql", "-XAt", "-h", "/run/pgmahout-pooler", "-p", "6432", "-U", "pgbouncer",
-                      "-c", command, "pgbouncer")
 
 
 def is_paused(cluster, host):

@@ -5,7 +5,7 @@ import time
 from contextlib import contextmanager
 
 from failoverlib import health, lab, trial
-from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run
+from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, run
 from failoverlib.operations import once_allowed, pgmahout
 
 
@@ -41,6 +41,12 @@ def played(cluster, scenario, directory, routes=("haproxy",)):
     print(f"      {scenario.__name__}: {'; '.join([*outcome.wrong, trial.told(outcome.figures)])}", flush=True)
     assert not outcome.wrong
     return outcome.figures
+
+
+def console(cluster, host, command):
+    """PgBouncer's."""
+    return cluster.on(host, *AS_POSTGRES, "psql", "-XAt", "-h", "/run/pgmahout-pooler", "-p", "6432", "-U", "pgbouncer",
+                      "-c", command, "pgbouncer")
 
 
 def printed(cluster):

@@ -161,5 +161,24 @@ def test_a_client_that_confirms_nothing(cluster, tmp_path):
     subscribers.drop_slot(cluster, "stuck")
 
 
+@pytest.mark.skipif(not BY_POSTGRESQL, reason="only PostgreSQL's own copying stops at such a slot")
+def test_a_slot_that_a_former_primary_has_kept_stops_no_copying(cluster):
+    former = cluster.primary()
+    subscribers.make_slot(cluster, "again", failover=False)
+    changed(cluster, "switchover", "--allow-slot-loss")
+    is_healthy(cluster)
+    for name in ("again", "later"):
+        subscribers.make_slot(cluster, name, failover=True)
+
+    def are_copied():
+        cluster.psql(cluster.primary(), "ledger", "select pg_log_standby_snapshot(), pg_replication_slot_advance(slot_name, pg_current_wal_lsn())"
+                     " from pg_replication_slots where slot_name in ('again', 'later')")
+        return cluster.sql(former, "select count(*) from pg_replication_slots where slot_name in ('again', 'later') and synced") == "2"
+
+    assert wait_for(are_copied, HANGS, 2), cluster.on(former, "tail", LOG)
+    for name in ("again", "later"):
+        subscribers.drop_slot(cluster, name)
+
+
 def test_the_cluster_is_as_the_inventory_says(cluster):
     site.second_run_changes_nothing(cluster)

@@ -13,7 +13,7 @@ import upgrades
 from failoverlib import scenarios, stacks, told
 from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, run, wait_for
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from steps import changed, is_healthy, played
+from steps import changed, console, is_healthy, played
 from upgrades import FAILED, NEW, OLD, until, upgrade, words_of
 
 PLACE = "/data1/pgsql/space"
@@ -152,14 +152,18 @@ def test_the_way_back_says_what_it_loses(cluster):
 
 
 def test_clients_wait_through_a_long_conversion_at_the_same_address(cluster):
-    """The lease of a pause is 30 s. A subscriber that confirms nothing would hold the primary's shutdown up."""
+    """The lease of a pause is 30 s, and PgBouncer's own limit 120 s. A subscriber that confirms nothing would hold the primary's
+    shutdown up."""
+    def limits():
+        return re.findall(r"^(?:query_wait|client_login)_timeout\|\d+", console(cluster, primary, "SHOW CONFIG"), re.M)
+
     primary = cluster.primary()
     cluster.move_address(primary)
     subscribers.publish(cluster)
     subscribers.make_slot(cluster, "stuck", False)
     cluster.psql(primary, "ledger", "INSERT INTO ledger (run, id) VALUES ('stuck', 1)")
     cluster.psql(primary, "bench", "INSERT INTO scratch VALUES (0)")
-    before = application.contents(cluster)
+    before, usual = application.contents(cluster), limits()
     client = ("env", f"PGPASSWORD={LEDGER_PASSWORD}", "psql", "-XAt", f"host={cluster.vip} port=6432 user=ledger", "-c", "SHOW server_version")
     with subscribers.stuck_client(cluster, "stuck"), ThreadPoolExecutor() as pool:
         switch = pool.submit(upgrade, cluster, "switch", "--allow-slot-loss", "--yes")
@@ -167,12 +171,14 @@ def test_clients_wait_through_a_long_conversion_at_the_same_address(cluster):
         converter = cluster.on(primary, "pgrep", "-of", "^[^ ]*bin/pg_upgrade .*--link")
         cluster.on(primary, "kill", "-STOP", converter)
         waiting = pool.submit(run, *cluster.argv("run", "--", *client))
-        time.sleep(65)
+        time.sleep(125)
+        assert limits() != usual
         cluster.on(primary, "kill", "-CONT", converter)
         assert waiting.result().stdout.startswith(NEW), waiting.result().stdout
         assert "ANALYZE public.people fails" in words_of(switch.result())
     assert cluster.holders() == [primary]
     assert application.contents(cluster) == before
+    assert wait_for(lambda: limits() == usual, HANGS, 2)
     upgrade(cluster, "back", "--yes")
     subscribers.drop_slot(cluster, "stuck")
     cluster.psql(primary, "ledger", "DROP PUBLICATION everything")

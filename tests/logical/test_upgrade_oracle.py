@@ -30,7 +30,8 @@ CHANGE_ALL = """SET session_replication_role = replica; DO $$ DECLARE statement 
 
 def with_a_witness():
     cluster = ThirdHostCluster("--witness", THIRD)
-    cluster.configure("pgmahout_logical_slots: true\npgmahout_monitoring: 'off'\n")
+    cluster.configure("pgmahout_logical_slots: true\npgmahout_monitoring: 'off'\n"
+                      "pgmahout_max_replication_slots: 20\npgmahout_max_wal_senders: 20\npgmahout_postgresql_settings: {max_worker_processes: 20}\n")
     return cluster
 
 
@@ -98,6 +99,9 @@ def test_online_with_what_the_check_admits(cluster, tmp_path):
     upgrade(cluster, "cancel", "--yes")
     if OLD == "15":
         feed(cluster, cluster.primary(), "bench", upgrades.IDENTITIES)
+    else:
+        # By its own default, 18 runs ten subscriptions.
+        run_sql(cluster, "SELECT 'CREATE DATABASE tenant' || n FROM generate_series(1, 8) AS n \\gexec")
     cluster.psql(cluster.primary(), "ledger", "ALTER TABLE ledger REPLICA IDENTITY FULL")
     failed, _ = upgrades.obstacles(cluster, "--online")
     assert ("doubled (its identity has the generated column" in failed["identity"]) == (NEW == "18")
