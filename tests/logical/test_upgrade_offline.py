@@ -72,6 +72,8 @@ def test_pg_upgrade_judges_before_anything_stops(cluster):
 
 
 def test_a_prepared_upgrade_is_cancelled(cluster):
+    """The draft is of an archive_command that a way back has cut off."""
+    cluster.on(cluster.primary(), *AS_POSTGRES, "touch", f"/data1/pgsql/{NEW}/archive/.000000010000000000000037.partial")
     upgrade(cluster, "cancel", "--yes")
     upgrades.leaves_nothing_of(cluster, NEW)
     assert "pg_stat_statements UPDATE fails" in words_of(upgrade(cluster, "prepare", "--to", NEW, "--yes"))

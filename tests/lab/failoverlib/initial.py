@@ -39,7 +39,7 @@ class InitialCluster(Cluster):
         if addresses:
             self.nodes = tuple(Node(node.name, address, node.number) for node, address in zip(self.nodes, addresses))
         self.ledger_options = ("--encrypted",)
-        self.init(PGMAHOUT, "--system", SYSTEM.base, "--stack", STACK, *options)
+        self.init(PGMAHOUT, "--system", SYSTEM.base.replace("testing", "debian14"), "--stack", STACK, *options)
         self.write("zz_lab_settings", settings)
 
     def init(self, program: Path, *options: str) -> None:

@@ -193,8 +193,7 @@ class UpgradeRun {
       return node.may_lead() && node.name != record_.lost;
     });
     auto done = order(needs_failover ? survivor.name : record_.primary, "recover");
-    if (done && !needs_failover && record_.is_switched() && access_.cluster().backup.wanted())
-      done = make_first_backup();
+    lacks_backup_ = !needs_failover && record_.is_switched();
     primary_ = needs_failover ? "" : record_.primary;
     summary_ = fmt::format(
         "PostgreSQL {} runs without {}; next: {}pgmahout upgrade {}, then replace the node",
@@ -221,7 +220,7 @@ class UpgradeRun {
       done = order(converts ? primary_ : record_.primary, "switch");
     if (!done) return done;
     primary_ = record_.primary;
-    if (record_.is_switched() && access_.cluster().backup.wanted()) done = make_first_backup();
+    lacks_backup_ = record_.is_switched();
     summary_ = record_.is_switched()
                    ? fmt::format(
                          "PostgreSQL {} serves; pgmahout upgrade back returns to {}{}, and "
@@ -295,13 +294,16 @@ class UpgradeRun {
     return done;
   }
 
-  // The other phases take hours and stop no server that clients use, so they leave the lease free.
+  // The backup and the other phases take hours, and stop no server that clients use. So they leave
+  // the lease to the cluster's repairs.
   [[nodiscard]] Done switch_alone(int version) {
     std::ignore = access_.poll(stop_.token());
-    return model::without_value(access_.alone("upgrade", stop_.token(), [&] {
+    const auto switched = access_.alone("upgrade", stop_.token(), [&] {
       const auto done = switch_to(version);
       return done ? model::Result<model::ChangeResult>{} : std::unexpected(done.error());
-    }));
+    });
+    if (switched && lacks_backup_ && access_.cluster().backup.wanted()) return make_first_backup();
+    return model::without_value(switched);
   }
 
   [[nodiscard]] Done run_phase(UpgradePhase phase) {
@@ -340,6 +342,7 @@ class UpgradeRun {
   std::string primary_;  // of the serving version; empty: none
   std::string summary_;  // of the last phase
   std::string notes_;    // of all phases
+  bool lacks_backup_ = false;
 };
 
 }  // namespace

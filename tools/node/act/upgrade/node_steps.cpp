@@ -9,6 +9,7 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/last_wal.hpp"
 #include "node/act/backup/other_version.hpp"
+#include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/clone/clone.hpp"
 #include "node/act/clone/tablespaces.hpp"
@@ -179,6 +180,9 @@ class RealNode : public SwitchedNode {
     // The unit may not have noticed yet that its server has ended.
     if (installed() == record.serving)
       done = serving.server.stop(ports::StopMode::orderly, serving.deadline);
+    // The first backup would wait for WAL that was archived before pgmahout-archive has restarted.
+    if (done && serving.cluster.backup.wanted())
+      done = ports::make_directories(waiting_directory(serving));
     if (done) done = run_files_script(serving, {"serve", std::to_string(record.serving)});
     if (done) done = carry_settings(step_);
     if (done) done = set_role(serving, step_.primary());

@@ -62,7 +62,11 @@ std::string rules_for_nodes(const model::Cluster& cluster) {
   return rules;
 }
 
-bool is_of_wal(const std::string& name) {
+// A server that is stopped at once may leave a draft of the archive script.
+bool is_of_wal(std::string_view name) {
+  constexpr std::string_view kOfDraft = ".partial";
+  if (name.starts_with('.') && name.ends_with(kOfDraft))
+    name = name.substr(1, name.size() - 1 - kOfDraft.size());
   const auto digits = std::min(name.find_first_not_of("0123456789ABCDEF"), name.size());
   return digits == model::kWalNameLength ||
          (digits == model::kTimelineDigits && name.ends_with(".history"));
