@@ -54,7 +54,7 @@ def drop_slot(cluster, name):
         return not cluster.sql(host, f"select 1 from pg_replication_slots where slot_name = '{name}'")
 
     primary = cluster.primary()
-    assert all(wait_for(lambda: is_gone(host), HANGS) for host in (primary, *cluster.others(primary)))
+    assert all(wait_for(lambda: is_gone(host), HANGS) for host in (primary, *cluster.others(primary, cluster.witness)))
 
 
 class Subscriber:
