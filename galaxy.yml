@@ -26,6 +26,7 @@ build_ignore:
   - CONTRIBUTING.md
   - Vagrantfile
   - build
+  - mkdocs.yml
   - callback_plugins
   - cmake
   - demo

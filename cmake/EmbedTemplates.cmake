@@ -3,12 +3,19 @@
 set(PGMAHOUT_TEMPLATES_CPP ${CMAKE_BINARY_DIR}/generated/embedded_templates.cpp)
 file(GLOB PGMAHOUT_TEMPLATES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/templates/*.mustache
      ${CMAKE_SOURCE_DIR}/templates/monitoring/*)
+# The status page carries the manual's runbooks, because an outage may include the way to the manual.
+find_program(MARKDOWN_PY markdown_py REQUIRED)
+set(runbooks ${CMAKE_BINARY_DIR}/generated/runbooks.html)
+add_custom_command(
+  OUTPUT ${runbooks}
+  COMMAND ${MARKDOWN_PY} -x toc -x fenced_code -o html -f ${runbooks} ${CMAKE_SOURCE_DIR}/docs/runbooks.md
+  DEPENDS ${CMAKE_SOURCE_DIR}/docs/runbooks.md)
 add_custom_command(
   OUTPUT ${PGMAHOUT_TEMPLATES_CPP}
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${PGMAHOUT_TEMPLATES_CPP}
-          -DSOURCE_DIR=${CMAKE_SOURCE_DIR}/templates
+          -DSOURCE_DIR=${CMAKE_SOURCE_DIR}/templates -DRUNBOOKS=${runbooks}
           -P ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
-  DEPENDS ${PGMAHOUT_TEMPLATES} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
+  DEPENDS ${PGMAHOUT_TEMPLATES} ${runbooks} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
   COMMENT "Embedding the templates")
 
 # Embeds the scripts of controller/observe/embedded_scripts.hpp. One contains the node check of the roles.

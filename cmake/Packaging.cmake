@@ -42,7 +42,7 @@ set(CPACK_DEBIAN_PACKAGE_DEPENDS
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
   "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64, libseccomp2 (>= 2.5)")
 # Only recommended, because Ansible may be installed by other means. Older versions have too old an ansible-core.
-set(CPACK_DEBIAN_CONTROLLER_PACKAGE_RECOMMENDS "ansible (>= 7.7), openssh-client")
+set(CPACK_DEBIAN_CONTROLLER_PACKAGE_RECOMMENDS "ansible (>= 7.7), openssh-client, postgresql-client")
 # On a machine that is both controller and node, the controller's command wins, because it must match the playbooks.
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_REPLACES pgmahout-node)
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_CONTROL_EXTRA

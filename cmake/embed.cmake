@@ -1,5 +1,6 @@
 # Run as a script: writes OUTPUT from the *.mustache files of SOURCE_DIR, and from those in its folder "monitoring",
-# which are taken as they are.
+# which are taken as they are. The file RUNBOOKS goes into the status page.
+file(READ ${RUNBOOKS} runbooks)
 file(GLOB templates ${SOURCE_DIR}/*.mustache ${SOURCE_DIR}/monitoring/*)
 list(SORT templates)
 set(entries "")
@@ -8,6 +9,7 @@ foreach(path IN LISTS templates)
   get_filename_component(name ${path} NAME)
   string(REGEX REPLACE "[.]mustache$" "" name ${name})
   file(READ ${path} text)
+  string(REPLACE "<!-- The build puts docs/runbooks.md here. -->" "${runbooks}" text "${text}")
   string(APPEND entries "    {\"${name}\", R\"__template__(${text})__template__\"},\n")
   math(EXPR count "${count} + 1")
 endforeach()

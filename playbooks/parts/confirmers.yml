@@ -8,7 +8,7 @@
   become: true
   tags: [tools]
   tasks:
-    - name: Let the other standbys confirm every commit
+    - name: Let the other standbys acknowledge every commit
       ansible.builtin.include_role:
         name: membership
         tasks_from: narrow
@@ -28,7 +28,7 @@
 
     - name: Say what a real run would do
       ansible.builtin.debug:
-        msg: Would let only the other standbys confirm commits, and wait until they have all that was confirmed.
+        msg: Would let only the other standbys acknowledge commits, and wait until they have all that was acknowledged.
       changed_when: true
       when:
         - cluster_state_seen.narrows

@@ -5,11 +5,11 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse a new tag on a standby that confirms commits
+    - name: Refuse a new tag on a standby that acknowledges commits
       ansible.builtin.assert:
         that:
           - not cluster_state_seen.narrows
         fail_msg: >-
-          Nothing was changed. The inventory also tags a standby that confirms commits. Take that tag out for this run,
+          Nothing was changed. The inventory also tags a synchronous standby. Take that tag out for this run,
           and apply it with site.yml afterwards.
         quiet: true

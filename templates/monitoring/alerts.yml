@@ -11,8 +11,9 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.cluster }}: nobody is primary, so nobody can write"
+          summary: "{{ $labels.cluster }}: there is no primary, so nobody can write"
           next: pgmahout diagnose --all
+          runbook_url: "{{ $externalURL }}user/#noprimary"
       # Each node commits at its own ports. Clients come to the holder of the address, or else to any node.
       - alert: ClientsCannotWrite
         expr: >-
@@ -24,6 +25,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: clients cannot write"
           next: pgmahout status names the port and the reason
+          runbook_url: "{{ $externalURL }}user/#clientscannotwrite"
       - alert: TwoPrimaries
         expr: sum by (cluster) (pgmahout_node_primary) > 1
         for: 10s
@@ -31,6 +33,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: {{ $value }} nodes accept writes"
           next: pgmahout status, then pgmahout fence the one that the others do not follow
+          runbook_url: "{{ $externalURL }}user/#twoprimaries"
       - alert: ClusterSilent
         expr: >-
           count by (cluster) (up{job="pgmahout"} == 1) < count by (cluster) (up{job="pgmahout"}) / 2
@@ -38,15 +41,17 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.cluster }}: most hosts are silent"
-          next: start the hosts, or mend the network between them and here
+          summary: "{{ $labels.cluster }}: most hosts are unreachable"
+          next: start the hosts, or repair the network between them and here
+          runbook_url: "{{ $externalURL }}user/#clustersilent"
       - alert: CommitsWait
         expr: pgmahout_synchronous_present < pgmahout_synchronous_needed
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.cluster }}: commits wait, for too few standbys are there to confirm them"
+          summary: "{{ $labels.cluster }}: commits wait, because too few standbys can acknowledge them"
           next: bring a standby back; pgmahout status says which one is away
+          runbook_url: "{{ $externalURL }}user/#commitswait"
       - alert: NoQuorum
         expr: max by (cluster) (pgmahout_quorum) == 0
         for: 30s
@@ -54,6 +59,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: no quorum is seen, so no failover would happen"
           next: systemctl start pgpool2 on more nodes; with Patroni, pgmahout-etcd
+          runbook_url: "{{ $externalURL }}user/#noquorum"
       - alert: VirtualAddress
         expr: sum by (cluster) (pgmahout_node_vip) != 1
         for: 30s
@@ -61,13 +67,15 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: {{ $value }} nodes have the virtual IP, and one should"
           next: pgmahout status names the service to restart
+          runbook_url: "{{ $externalURL }}user/#virtualaddress"
       - alert: DiskFull
         expr: pgmahout_disk_free_ratio < 0.03
         for: 15s
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.node }}: the disk of {{ $labels.directory }} is full"
-          next: df -h on {{ $labels.node }}
+          next: free disk space on {{ $labels.node }}, but never in pg_wal
+          runbook_url: "{{ $externalURL }}user/#diskfull"
       - alert: CommitsLost
         expr: >-
           pgmahout_last_change_loss > 0
@@ -76,6 +84,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: a failover has lost commits, or may have"
           next: pgmahout history
+          runbook_url: "{{ $externalURL }}user/#commitslost"
 
       # It works, and somebody should look.
       - alert: HostSilent
@@ -85,6 +94,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: the host does not answer"
           next: ssh {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#hostsilent"
       # A silent host, a pause and a lost quorum stop a failover too, but have alerts of their own.
       - alert: FailoverNotReady
         expr: max by (cluster, node, id, hinders) (pgmahout_obstacle)
@@ -95,6 +105,7 @@ groups:
             {{ $labels.node }}: {{ $labels.id }} stands in the way of
             {{ if eq $labels.hinders "failover" }}a failover{{ else }}the old primary's return after a failover{{ end }}
           next: pgmahout status explains it
+          runbook_url: "{{ $externalURL }}user/#failovernotready"
       - alert: ServerDown
         expr: pgmahout_server_answers == 0 unless on (cluster, node) pgmahout_node_fenced == 1
         for: 1m
@@ -102,6 +113,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: its PostgreSQL does not answer"
           next: pgmahout diagnose {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#serverdown"
       - alert: Fenced
         expr: pgmahout_node_fenced == 1
         for: 5m
@@ -109,6 +121,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: it is fenced and does not come back by itself"
           next: pgmahout rejoin {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#fenced"
       - alert: NotStreaming
         expr: >-
           pgmahout_node_streaming == 0
@@ -120,6 +133,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: it does not stream from the primary"
           next: pgmahout diagnose {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#notstreaming"
       # Of a standby whose replay stands still PostgreSQL knows no delay.
       - alert: Behind
         expr: >-
@@ -130,6 +144,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: it is {{ $value | humanize1024 }}B behind the primary"
           next: pgmahout diagnose {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#behind"
       - alert: SlotAtRisk
         expr: >-
           pgmahout_slot_retained_bytes / on (cluster, node) group_left () pgmahout_slot_limit_bytes > 0.8
@@ -139,6 +154,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: slot {{ $labels.slot }} is about to lose its WAL, or has"
           next: pgmahout status, then pgmahout rejoin the node of that slot
+          runbook_url: "{{ $externalURL }}user/#slotatrisk"
       - alert: ArchiveFailing
         expr: pgmahout_archive_failing == 1
         for: 5m
@@ -146,6 +162,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: PostgreSQL cannot archive its WAL, which fills the disk"
           next: pgmahout diagnose {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#archivefailing"
       - alert: DiskNearlyFull
         expr: pgmahout_disk_free_ratio < 0.1
         for: 5m
@@ -154,6 +171,7 @@ groups:
           summary: >-
             {{ $labels.node }}: {{ $value | humanizePercentage }} of the disk of {{ $labels.directory }} is free
           next: df -h on {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#disknearlyfull"
       # Compared with what came by the same answer: a Prometheus whose disk is full keeps some answers and loses others.
       - alert: Unguarded
         expr: >-
@@ -165,6 +183,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: a service of pgmahout does not run there"
           next: systemctl enable --now pgmahout-guard pgmahout-heal pgmahout-metrics on {{ $labels.node }}
+          runbook_url: "{{ $externalURL }}user/#unguarded"
       - alert: Connections
         expr: pgmahout_connections > 0.85 * pgmahout_connections_limit
         for: 5m
@@ -172,6 +191,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: {{ $value }} clients, and soon PostgreSQL refuses more"
           next: select usename, client_addr, state, count(*) from pg_stat_activity group by 1, 2, 3
+          runbook_url: "{{ $externalURL }}user/#connections"
       - alert: PoolFull
         expr: pgmahout_pool_free == 0
         for: 1m
@@ -179,20 +199,23 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: its Pgpool-II takes no further client"
           next: close what clients leave open, or raise pgmahout_num_init_children
+          runbook_url: "{{ $externalURL }}user/#poolfull"
       - alert: TransactionIds
         expr: pgmahout_xid_age > 500000000 and on (cluster, node) pgmahout_node_primary == 1
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.cluster }}: old rows are not frozen, and in the end the database stops writing"
-          next: end the oldest transaction, and see to autovacuum
+          next: end the oldest transaction, and check autovacuum
+          runbook_url: "{{ $externalURL }}user/#transactionids"
       - alert: Paused
         expr: max by (cluster) (pgmahout_node_paused) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.cluster }}: automatic failover is paused since more than an hour"
+          summary: "{{ $labels.cluster }}: automatic failover has been paused for an hour"
           next: pgmahout resume
+          runbook_url: "{{ $externalURL }}user/#paused"
       - alert: Entrance
         expr: pgmahout_finding{id=~"entrance[.].*"}
         for: 30s
@@ -200,6 +223,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} {{ $labels.node }}: clients may not get in ({{ $labels.id }})"
           next: pgmahout status explains it
+          runbook_url: "{{ $externalURL }}user/#entrance"
       - alert: PoolerWaits
         expr: pgmahout_pooler_wait_seconds > 5
         for: 1m
@@ -207,6 +231,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} {{ $labels.node }}: clients of PgBouncer wait {{ $value }} s for a session"
           next: end long transactions, or raise pgmahout_pgbouncer_pool_size
+          runbook_url: "{{ $externalURL }}user/#poolerwaits"
       # Whatever else pgmahout status finds; what has an alert of its own above is left out.
       - alert: Finding
         expr: >-
@@ -222,6 +247,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} {{ $labels.node }}: {{ $labels.id }}"
           next: pgmahout status explains it
+          runbook_url: "{{ $externalURL }}user/#finding"
 
       # Worth knowing.
       - alert: PrimaryChanged
@@ -232,6 +258,7 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.to }} has taken the place of {{ $labels.from }}"
           next: pgmahout history
+          runbook_url: "{{ $externalURL }}user/#primarychanged"
       - alert: Restored
         expr: >-
           pgmahout_last_change_restore
@@ -240,9 +267,11 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }}: restored to {{ $labels.moment }}, on {{ $labels.node }}"
           next: pgmahout history
+          runbook_url: "{{ $externalURL }}user/#restored"
       # It always fires: a service elsewhere that hears it no more tells people that all is dark.
       - alert: Heartbeat
         expr: vector(1)
         labels: {severity: none}
         annotations:
           summary: Alerts get out
+          runbook_url: "{{ $externalURL }}user/#heartbeat"

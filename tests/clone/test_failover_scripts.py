@@ -274,7 +274,7 @@ def test_an_end_proves_once(w):
         status, log = w.failover(0, proposed=1, old_primary=0)
     finally:
         w.nodes[1].run("nft", "flush ruleset")
-    check(status == OK and w.primaries() == [1] and "stopped in order" in log, f"{status} {log}")
+    check(status == OK and w.primaries() == [1] and "shut down cleanly" in log, f"{status} {log}")
     lan.call("ip", "link", "set", w.nodes[1].link, "down")
     status, log = w.failover(0, proposed=2, old_primary=0, on=2)
     check(status == REFUSED and "1 of 2 standbys answered" in log, f"{status} {log}")
@@ -609,7 +609,7 @@ def test_primary_stopped_while_a_standby_is_away(w):
     kill_postmaster(w.nodes[2])
     w.nodes[0].run("/usr/bin/systemctl", "stop", lan.UNIT)
     status, log = w.failover(0, proposed=1, old_primary=0)
-    check(status == OK and w.primaries() == [1] and "stopped in order" in log, f"{status} {log}")
+    check(status == OK and w.primaries() == [1] and "shut down cleanly" in log, f"{status} {log}")
 
 
 def test_promotion_without_a_checkpoint(w):
@@ -759,7 +759,7 @@ def test_no_room_for_the_diverged_wal(w):
     try:
         w.lose_commits()
         kind, answer = w.rejoin(0, 1)
-        check(kind == "error" and answer["kind"] == "failed" and "no room" in answer["what"]
+        check(kind == "error" and answer["kind"] == "failed" and "no disk space" in answer["what"]
               and answer["hint"], f"{kind} {answer}")
         check(w.kept(0) == {}, f"{w.kept(0)}")
         first.run("mount", "-o", "remount,size=200m", "/var/lib/pgmahout")

@@ -1,4 +1,4 @@
-"""Prints the table of platforms for docs/getting-started.md, from the suites and their records."""
+"""Prints the table of platforms for docs/platforms.md, from the suites and their records."""
 import json
 import tomllib
 from pathlib import Path

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 import platform_table
+import recording
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = subprocess.run(["git", "ls-files", "*.md"], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines()
@@ -27,8 +28,12 @@ def test_connection_strings(pgmahout):
     assert f"$ pgmahout status --connect\n{printed}```" in (ROOT / "docs/connecting.md").read_text("utf-8")
 
 
+def test_recording():
+    assert (ROOT / "docs/tutorial.svg").read_text("utf-8") == recording.recording()
+
+
 def test_table_of_platforms():
-    assert f"\n\n{platform_table.table()}\n" in (ROOT / "docs/getting-started.md").read_text("utf-8")
+    assert f"\n\n{platform_table.table()}\n" in (ROOT / "docs/platforms.md").read_text("utf-8")
 
 
 @pytest.mark.parametrize("stack", ("pgpool", "patroni"))

@@ -115,7 +115,7 @@ def move_while_the_replica_crashes(cluster, pods):
         assert any("pausing" in line for line in moving.stdout)
         pods.control(pods.names[0], "stop", "-m", "immediate")
         said = moving.stdout.read()
-    assert moving.returncode == INCOMPLETE and "no replica has confirmed" in said and "promote.sh" not in said, said
+    assert moving.returncode == INCOMPLETE and "no replica has acknowledged" in said and "promote.sh" not in said, said
 
 
 def test_the_replica_takes_over_with_every_row(cluster, pods, tmp_path):

@@ -95,10 +95,10 @@ def subscriber(cluster):
 
 
 @contextmanager
-def stuck_client(cluster, slot, name="stuck"):
-    """It needs a writer to begin."""
+def stuck_client(cluster, slot, name="stuck", place=""):
+    """It needs a writer to begin. `place` is another host and port."""
     words = cluster.argv("run", "--", "timeout", "600", sys.executable, "-c", STUCK,
-                         f"{publisher(cluster)} application_name={name}", slot)
+                         f"{publisher(cluster)} application_name={name} {place}", slot)
     with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as client:
         try:
             assert client.stdout.readline() == "reading\n", client.stdout.read()

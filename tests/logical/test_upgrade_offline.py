@@ -165,22 +165,23 @@ def test_clients_wait_through_a_long_conversion_at_the_same_address(cluster):
     subscribers.make_slot(cluster, "stuck", False)
     cluster.psql(primary, "ledger", "INSERT INTO ledger (run, id) VALUES ('stuck', 1)")
     cluster.psql(primary, "bench", "INSERT INTO scratch VALUES (0)")
-    before, usual = application.contents(cluster), limits()
+    before = application.contents(cluster)
     client = ("env", f"PGPASSWORD={LEDGER_PASSWORD}", "psql", "-XAt", f"host={cluster.vip} port=6432 user=ledger", "-c", "SHOW server_version")
-    with subscribers.stuck_client(cluster, "stuck"), ThreadPoolExecutor() as pool:
+    # HAProxy would end its session.
+    directly = f"host={cluster.node(primary).address} port=5432"
+    with subscribers.stuck_client(cluster, "stuck", place=directly), ThreadPoolExecutor() as pool:
         switch = pool.submit(upgrade, cluster, "switch", "--allow-slot-loss", "--yes")
         assert wait_for(lambda: cluster.try_on(primary, "pgrep", "-f", "^[^ ]*bin/pg_upgrade .*--link"), HANGS, 0.1)
         converter = cluster.on(primary, "pgrep", "-of", "^[^ ]*bin/pg_upgrade .*--link")
         cluster.on(primary, "kill", "-STOP", converter)
         waiting = pool.submit(run, *cluster.argv("run", "--", *client))
         time.sleep(125)
-        assert limits() != usual
         cluster.on(primary, "kill", "-CONT", converter)
         assert waiting.result().stdout.startswith(NEW), waiting.result().stdout
         assert "ANALYZE public.people fails" in words_of(switch.result())
     assert cluster.holders() == [primary]
     assert application.contents(cluster) == before
-    assert wait_for(lambda: limits() == usual, HANGS, 2)
+    assert wait_for(lambda: limits() == ["client_login_timeout|60", "query_wait_timeout|120"], HANGS, 2)
     upgrade(cluster, "back", "--yes")
     subscribers.drop_slot(cluster, "stuck")
     cluster.psql(primary, "ledger", "DROP PUBLICATION everything")

@@ -19,6 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 RULES = ROOT / "templates/monitoring/alerts.yml"
 TESTS = ROOT / "templates/monitoring/alerts_test.yml"
 PAGE = ROOT / "docs/monitoring.md"
+RUNBOOKS = ROOT / "docs/runbooks.md"
 NODES = ("n0", "n1", "n2")
 PRIMARY = "n0"
 SETTINGS = {"pgmahout_monitoring": "prometheus", "pgmahout_mail_server": "smtp.example.com",
@@ -217,7 +218,16 @@ def test_each_fault_fires_its_alerts():
 def test_each_alert_has_a_fault_and_a_row_in_the_manual():
     alerts = set(re.findall(r"- alert: (\w+)", RULES.read_text(encoding="utf-8"))) - {"Heartbeat"}
     assert alerts == set().union(*(case[3] for case in CASES))
-    assert alerts == set(re.findall(r"^\| `(\w+)` \| (?:critical|warning|info)", PAGE.read_text("utf-8"), re.M))
+    assert alerts == set(re.findall(r"^\| \[`(\w+)`\]\S+ \| (?:critical|warning|info)", PAGE.read_text("utf-8"), re.M))
+
+
+def test_each_alert_links_to_a_whole_runbook():
+    sections = dict(re.findall(r"^## (\w+)\n(.*?)(?=^## )", RUNBOOKS.read_text("utf-8"), re.M | re.S))
+    rules = yaml.safe_load(RULES.read_text("utf-8"))["groups"][0]["rules"]
+    assert list(sections) == [rule["alert"] for rule in rules]
+    for rule in rules:
+        assert rule["annotations"]["runbook_url"] == "{{ $externalURL }}user/#" + rule["alert"].lower()
+        assert re.findall(r"^\*\*(.*?)\*\*", sections[rule["alert"]], re.M) == ["Clients notice:", "What heals by itself:", "Repair:", "Never"]
 
 
 def test_programs_read_the_files_of_a_node(pgmahout, tmp_path):

@@ -6,8 +6,12 @@ The pictures are kept in build/test-logs.
 """
 import json
 import re
+import socket
 import subprocess
 import tempfile
+import time
+import urllib.request
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -47,7 +51,7 @@ def finding(severity: str, what: str) -> dict:
 LONG = "a-host-with-quite-a-long-name.of-a-department.example.org"
 # The status, and the texts that the page must show.
 CASES = {
-    "silent": (None, ("Clients cannot write", "silent")),  # as it was written
+    "silent": (None, ("Clients cannot write", "unreachable", "Runbook")),  # as it was written
     "healthy": (status(node("db1", "primary", "writable"), node("db2"), node("db3")),
                 ("All is well", "The primary is db1.", "standby, streaming", "up to date", "would work")),
     "lagging": (status(node("db1", "primary", "writable"), node(LONG, lag_bytes=5 << 30, lag_ms=95000),
@@ -64,17 +68,20 @@ CASES = {
 }
 
 
-def text_of(page: Path, width: int, picture: str) -> tuple[str, list[int]]:
-    """What it shows, and how wide it is in which window."""
+def document_of(address: str, width: int, picture: str) -> str:
     browser = ["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--hide-scrollbars",
                f"--window-size={width},1200", "--virtual-time-budget=2000"]
     with tempfile.TemporaryDirectory() as profile:
         words = [*browser, f"--user-data-dir={profile}"]
         if picture:
-            subprocess.run([*words, f"--screenshot={PICTURES / picture}", page.as_uri()], capture_output=True,
-                           timeout=90)
-        shown = subprocess.run([*words, "--dump-dom", page.as_uri()], capture_output=True, text=True, timeout=90).stdout
-    body = re.search(r'<main id="page">(.*?)</main>', shown, re.S)
+            subprocess.run([*words, f"--screenshot={PICTURES / picture}", address], capture_output=True, timeout=90)
+        return subprocess.run([*words, "--dump-dom", address], capture_output=True, text=True, timeout=90).stdout
+
+
+def text_of(address: str, width: int, picture: str) -> tuple[str, list[int]]:
+    """What it shows, and how wide it is in which window."""
+    shown = document_of(address, width, picture)
+    body = re.search(r'<(?:main id="page"|article id="runbook")>(.*?)</(?:main|article)>', shown, re.S)
     measured = re.search(r'<pre id="measured">(.*?)</pre>', shown)
     text = re.sub(r"<[^>]*>", "\n", body.group(1)) if body else ""
     for mark, letter in (("&lt;", "<"), ("&gt;", ">"), ("&nbsp;", " "), ("&amp;", "&")):
@@ -102,6 +109,69 @@ def test_page_says_how_the_cluster_is_and_fits(page, tmp_path, name, width):
     data = json.dumps({"at": 1800000000, "status": told or json.loads(given)["status"]}).replace("<", "\\u003c")
     file = tmp_path / "page.html"
     file.write_text(page.replace(given, data).replace("</body>", MEASURE), encoding="utf-8")
-    text, (needed, there) = text_of(file, width, f"status-{name}.png" if width == WIDE else "")
+    text, (needed, there) = text_of(file.as_uri(), width, f"status-{name}.png" if width == WIDE else "")
     assert not [words for words in wanted if words not in text], text.split()
     assert needed <= there
+
+
+@pytest.mark.parametrize("name, wanted, unwanted", [("diskfull", "Less than 3 % of a disk", "CommitsLost"),
+                                                    ("recover-commits-that-were-set-aside", "(manual: backup.md)", "apt-get"),
+                                                    ("runbooks", "TwoPrimaries", "Clients notice")])
+def test_a_link_opens_its_runbook_alone(page, tmp_path, name, wanted, unwanted):
+    file = tmp_path / "page.html"
+    file.write_text(page.replace("</body>", MEASURE), encoding="utf-8")
+    text, (needed, there) = text_of(f"{file.as_uri()}#{name}", NARROW, f"runbook-{name}.png")
+    assert wanted in text and unwanted not in text and "Clients cannot write" not in text
+    assert needed <= there
+
+
+def test_findings_lead_to_runbooks_that_exist(page):
+    links = dict(re.findall(r'"(\w+\.\w+)": "(\w+)"', re.search(r"runbookOfFinding = \{.*?\}", page, re.S)[0]))
+    checks = (ROOT / "docs/checks.md").read_text("utf-8")
+    assert links and all(f"| `{finding}` |" in checks and f'<h2 id="{runbook}">' in page for finding, runbook in links.items())
+
+
+def a_day(now):
+    """In OpenMetrics. The primary has changed twice, and db3 was away for an hour."""
+    changes = ((now - 30 * 3600, "db3"), (now - 18 * 3600, "db1"), (now - 6 * 3600, "db2"))
+    lines = []
+    for at in range(now - 26 * 3600, now + 1, 60):
+        since, primary = max(change for change in changes if change[0] <= at)
+        for name in ("db1", "db2", "db3"):
+            leads = name == primary
+            values = {"up": 1, "pgmahout_node_primary": int(leads), "pgmahout_server_answers": 1, "pgmahout_node_streaming": int(not leads),
+                      "pgmahout_connections": 40 + at // 3600 % 9 if leads else 5, "pgmahout_connections_limit": 100,
+                      "pgmahout_disk_free_ratio": 0.4 + (now - at) / 1e6, "pg_stat_database_xact_commit": (at - since) * (200 if leads else 2)}
+            values |= {"pgmahout_last_change_timestamp_seconds": since} if leads else {
+                "pgmahout_replication_lag_bytes": 5 << 30 if at == now - 10 * 3600 - 120 else 0}
+            for metric, value in values.items():
+                change = f',from="another",to="{name}"' if "change" in metric else ""
+                if name != "db3" or not 2 * 3600 < now - at < 3 * 3600:
+                    lines.append(f'{metric}{{job="pgmahout",cluster="zoo",node="{name}"{change}}} {value} {at}\n')
+    return "".join(lines) + "# EOF\n"
+
+
+def test_charts_show_the_last_day(page, tmp_path):
+    """A real Prometheus serves the page. The lag had its peak for one minute."""
+    (tmp_path / "index.html").write_text(re.sub(r'(<script id="given"[^>]*>).*?(</script>)', r"\1null\2", page, 1, re.S), "utf-8")
+    (tmp_path / "day").write_text(a_day(int(time.time())), "utf-8")
+    (tmp_path / "prometheus.yml").touch()
+    subprocess.run(["promtool", "tsdb", "create-blocks-from", "openmetrics", "day", "data"], cwd=tmp_path, check=True, capture_output=True)
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        place = f"127.0.0.1:{free.getsockname()[1]}"
+    with subprocess.Popen(["prometheus", "--config.file=prometheus.yml", "--storage.tsdb.path=data", f"--web.listen-address={place}",
+                           "--web.user-assets=."], cwd=tmp_path) as server:
+        try:
+            for _ in range(600):
+                with suppress(OSError), urllib.request.urlopen(f"http://{place}/-/ready", timeout=5):
+                    break
+                time.sleep(0.1)
+            shown = document_of(f"http://{place}/user/", WIDE, "status-day.png").partition("<template")[0]
+        finally:
+            server.terminate()
+    assert re.findall(r'class="graph">([^<]*)<span class="faint">([^<]*)', shown) == [
+        ("Replication lag", ", at most 5.0 GB"), ("Commits per second", ", at most 200"), ("Connections", ", at most 48"),
+        ("Disk in use", ", at most 60 %")]
+    assert [round(float(x)) for x in re.findall(r'class="change" d="M([\d.]+)', shown)] == [75, 225] * 4
+    assert re.findall(r"(\w+) became primary", shown) == ["db1", "db2"]
+    assert re.findall(r'<path class="node2" d="([^"]*)', shown)[-1].count("M") == 2

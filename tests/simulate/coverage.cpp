@@ -41,7 +41,7 @@ void add_failover(std::vector<RejoinState>& sights) {
            {"failover", "Pgpool-II calls all nodes down"},
            {"failover", "a node that the cluster does not have", kKnowsNodes},
            {"failover", "is elected: "},
-           {"failover", "no commit of it is confirmed any more"},
+           {"failover", "no commit of it is acknowledged any more"},
            {"failover", "until a primary that is cut off has stopped itself"},
            {"failover", "another failover is at work there"},
            {"failover", "no standby answers: nobody can be promoted"},

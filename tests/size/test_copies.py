@@ -61,7 +61,7 @@ def test_a_rewind_keeps_its_slot(cluster, play):
         with table_of(cluster, 200), set_on(cluster, primary, max_slot_wal_keep_size="160MB", max_wal_size="48MB"):
             with slow_link(cluster, primary, 12 * MB):
                 trial.boot(old)
-                expect_work(trial, old, "rehearsing its rewind")
+                expect_work(trial, old, "a dry run of its rewind")
                 with steady_writes(cluster, primary, 3), in_background(lambda: states.add(slot_state(cluster, primary, old)), 2):
                     expect(trial, wait_for(lambda: "rejoined" in (cluster.journal(old) or [{}])[-1], HANGS, 2), "it does not rejoin")
             expect(trial, "lost" not in states and cluster.journal(old)[-1].get("rejoined") == "rewind", f"{states} {cluster.journal(old)[-1]}")

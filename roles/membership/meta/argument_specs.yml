@@ -131,7 +131,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: The hosts that can confirm commits from now on. If empty, all can.
+        description: The hosts that can acknowledge commits from now on. If empty, all can.
       membership_slot:
         type: str
         required: true
@@ -163,7 +163,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: The hosts that can confirm commits from now on. If empty, all can.
+        description: The hosts that can acknowledge commits from now on. If empty, all can.
       membership_synchronous_names:
         type: str
         required: true

@@ -16,7 +16,7 @@
   become_user: "{{ membership_os_user }}"
   changed_when: true
 
-- name: Wait until they have all that was confirmed
+- name: Wait until they have all that was acknowledged
   ansible.builtin.import_tasks: flushed.yml
 
 - name: Check that they have caught up

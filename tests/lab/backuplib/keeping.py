@@ -233,7 +233,7 @@ def full_place_and_filling_disk(story: Story) -> None:
             # An empty WAL file is so small that it may fit into the store's last block.
             story.sql("select pg_logical_emit_message(false, '', string_agg(md5(n::text), '')) from generate_series(1, 9999) n")
             story.fill_wal(1)
-            story.await_words("diagnose --all", "has room for it until about")
+            story.await_words("diagnose --all", "has disk space for it until about")
             inside, _ = story.tell()
             cluster.on(primary, "sh", "-c", f"cd {story.home}/archive; find . -maxdepth 1 -name '{'?' * 24}' -links 1 -delete")
             with between(lambda: cluster.on(primary, "sh", "-c", ballast), lambda: cluster.on(primary, "rm", "/data1/ballast")):

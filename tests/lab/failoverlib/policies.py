@@ -81,7 +81,7 @@ def freeze_as_followers_of(trial: Trial, followed: str) -> None:
 
 
 def stops_for_a_freeze(cluster: Cluster, host: str) -> int:
-    return sum("has frozen its standby" in line.get("stopped", "") for line in cluster.journal(host))
+    return sum("has stopped WAL receipt on its standby" in line.get("stopped", "") for line in cluster.journal(host))
 
 
 # The startup process reads this file, and waits there if it is a pipe.

@@ -78,7 +78,7 @@ def remedies_of_a_standby(trial: Trial) -> None:
     told.expect_ready(trial)
 
     trial.fault(f"the disk of {host} hangs", lambda: cluster.lab("diskhang", host))
-    _advised(trial, "disk.hangs", host, "thaw or repair the storage")
+    _advised(trial, "disk.hangs", host, "resume or repair the storage")
     cluster.lab("diskwake", host)
     told.expect_ready(trial)
 

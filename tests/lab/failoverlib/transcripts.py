@@ -24,6 +24,8 @@ PASSING = ((re.compile(r"\d{4}-\d\d-\d\d[T ][\d:.]+(Z| UTC)?"), "TIME"),
 
 # Runs a command on a host, or on the controller if the host is empty; returns the output.
 Runner = Callable[[str, list[str]], str]
+# Whether the lines of the page fit the output.
+Likeness = Callable[[list[str], list[str]], bool]
 
 
 @dataclass
@@ -69,17 +71,21 @@ def plain(lines: list[str]) -> list[str]:
 def replay(page: Path, run: Runner, patiently: Callable[[Callable[[], bool]], bool],
            ) -> tuple[list[str], str]:
     """Returns the differences, and the page with the actual output."""
+    return replay_text(page.read_text(encoding="utf-8"), run, patiently, same)
+
+
+def replay_text(page: str, run: Runner, patiently: Callable[[Callable[[], bool]], bool], alike: Likeness) -> tuple[list[str], str]:
     wrong: list[str] = []
     text: list[str] = []
     block: list[str] | None = None
-    for line in page.read_text(encoding="utf-8").splitlines():
+    for line in page.splitlines():
         if block is None:
             text.append(line)
             block = [] if line == "```console" else None
         elif line == "```":
             for step in steps_of(block):
-                said = _play(step, run, patiently)
-                if not same(step.said, said):
+                said = _play(step, run, patiently, alike)
+                if not alike(step.said, said):
                     wrong.append(f"{step.line}: not as the page shows: {' | '.join(said)}")
                 text += [step.line, *said]
             text.append(line)
@@ -89,12 +95,12 @@ def replay(page: Path, run: Runner, patiently: Callable[[Callable[[], bool]], bo
     return wrong, "\n".join(text) + "\n"
 
 
-def _play(step: Step, run: Runner, patiently: Callable[[Callable[[], bool]], bool]) -> list[str]:
+def _play(step: Step, run: Runner, patiently: Callable[[Callable[[], bool]], bool], alike: Likeness) -> list[str]:
     said: list[str] = []
 
     def is_shown() -> bool:
         said[:] = run(step.host, step.words).rstrip("\n").splitlines()
-        return same(step.said, said)
+        return alike(step.said, said)
 
     if step.only_looks():
         patiently(is_shown)

@@ -225,7 +225,7 @@ TEST_CASE("only the leader's guard detaches silent nodes, and only once") {
   CHECK(look_at({0}).empty());
 }
 
-TEST_CASE("detaching a silent node is repeated if Pgpool-II does not answer") {
+TEST_CASE("detaching an unreachable node is repeated if Pgpool-II does not answer") {
   FakeNode node = node_of(2);
   const auto context = node.context();
   act::LostHostDetacher hand_over(context);

@@ -185,7 +185,7 @@ TEST_CASE("a node can send orders to every node that accepts its login, even wit
   const auto ready = act::check_agents_reachable(context);
   REQUIRE_FALSE(ready);
   CHECK(ready.error().kind == model::ErrorKind::refused);
-  CHECK(ready.error().what == "n0 cannot send orders to n1: the key is not accepted");
+  CHECK(ready.error().what == "n0 cannot send requests to n1: the key is not accepted");
 }
 
 TEST_CASE("a rejected password is an obstacle, a server that is down is not") {

@@ -119,7 +119,7 @@ TEST_CASE("no standby answers") {
   CHECK(election.candidates.empty());
 }
 
-TEST_CASE("on five nodes nobody takes the timeline that a silent node has claimed") {
+TEST_CASE("on five nodes nobody takes the timeline that an unreachable node has claimed") {
   const model::Replication three_confirm{.confirmations = 3};
   model::Observation seen{
       {silent(0), silent(1), standby(2, 100), standby(3, 100), standby(4, 100)}};

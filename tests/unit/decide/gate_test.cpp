@@ -54,7 +54,7 @@ TEST_CASE("a primary needs a majority that knows of no newer one") {
   CHECK(asked({}, 1) == GateAction::open);
 }
 
-TEST_CASE("the gate waits for a silent node that a standby follows") {
+TEST_CASE("the gate waits for an unreachable node that a standby follows") {
   auto follower = peer(2);
   follower.server->follows = "n2";
   CHECK(asked({follower}) == GateAction::wait);

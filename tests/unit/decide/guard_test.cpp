@@ -128,7 +128,7 @@ TEST_CASE("an isolated primary is fenced, a hung one is stopped, a standby neith
   CHECK(action(9000, 9000, false) == VitalAction::nothing);
 }
 
-TEST_CASE("a silent primary that writes WAL is not ended") {
+TEST_CASE("an unreachable primary that writes WAL is not ended") {
   const auto action = [](std::int64_t wal_still_ms) {
     return decide::decide_vital({.silent_ms = 600000,
                                  .was_primary = true,
@@ -161,7 +161,7 @@ TEST_CASE("a failover is against a primary only while it holds a frozen standby 
     standby.server->followed = followed;
     return decide::failover_against("n0", {{observed::silent(0), standby, observed::silent(2)}});
   };
-  CHECK(against_n0(true, true, "n0") == "a failover has frozen its standby n1");
+  CHECK(against_n0(true, true, "n0") == "a failover has stopped WAL receipt on its standby n1");
   CHECK(against_n0(true, false, "n0").empty());
   CHECK(against_n0(false, true, "n0").empty());
   // The failover that has just promoted n0 still holds the other standby.
@@ -176,7 +176,7 @@ TEST_CASE("a standby that followed another one belongs to the primary of its tim
   const auto against_n0 = [&] {
     return decide::failover_against("n0", {{primary, observed::silent(1), standby}});
   };
-  CHECK(against_n0() == "a failover has frozen its standby n2");
+  CHECK(against_n0() == "a failover has stopped WAL receipt on its standby n2");
   // This failover has replaced n1 by n0.
   ++primary.server->timeline.number;
   CHECK(against_n0().empty());

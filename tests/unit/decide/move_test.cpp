@@ -68,7 +68,7 @@ TEST_CASE("move: it needs all nodes, one replica, and leave to lose slots") {
   CHECK(moving.away().allowed());
   SUBCASE("no replica") { moving.source.replicas = 0; }
   SUBCASE("two replicas") { moving.source.replicas = 2; }
-  SUBCASE("a silent node") { moving.silence(2); }
+  SUBCASE("an unreachable node") { moving.silence(2); }
   SUBCASE("a fenced node") { moving.hold(2, "by hand"); }
   SUBCASE("a slot") {
     moving.server(0).slots.push_back({.name = "feed", .logical = true});

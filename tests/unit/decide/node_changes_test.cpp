@@ -57,7 +57,7 @@ TEST_CASE("a standby may be held down as long as commits are confirmed") {
   CHECK(lacks(hold_of(reported, "n0"), "is not the primary"));
   CHECK(lacks(hold_of(reported, "n7"), "n7 is a node"));
   reported.forget(1);
-  CHECK(lacks(hold_of(reported, "n2"), "confirmed without n2"));
+  CHECK(lacks(hold_of(reported, "n2"), "acknowledged without n2"));
   reported.cluster.replication.standbys_lost = model::StandbysLost::degrade;
   CHECK(hold_of(reported, "n2").allowed());
   reported.cluster.replication.standbys_lost = model::StandbysLost::block;

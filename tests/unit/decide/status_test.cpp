@@ -166,7 +166,7 @@ TEST_CASE("why a standby does not stream") {
   standby.follows = "n1";
   CHECK(what().find("follows n1 and not n0") != std::string::npos);
   standby.frozen = true;
-  CHECK(what().find("it is frozen") != std::string::npos);
+  CHECK(what().find("its WAL receipt is stopped") != std::string::npos);
   standby.frozen = false;
   reported.server(0).state.timeline = {2};
   reported.server(0).state.history = observed::history(2, {{1, 500}});

@@ -165,7 +165,7 @@ TEST_CASE("a cut-off switch names the loss whenever the old version replaces the
   CHECK_FALSE(loses(UpgradePhase::back, 15, 17, true));
 }
 
-TEST_CASE("only a silent node of a cut-off switch can be given up") {
+TEST_CASE("only an unreachable node of a cut-off switch can be given up") {
   Upgraded cluster;
   const decide::UpgradeWish without_first{.phase = UpgradePhase::switch_over, .lost = "n0"};
   const auto silence = [&](int id) {

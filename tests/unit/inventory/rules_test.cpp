@@ -116,7 +116,7 @@ std::vector<Violation> about_entrance() {
       {"networks-fit", with("    pgmahout_network: 10.0.0.0/24, 10.0.1.0/24\n"), "cannot move"},
       {"networks-fit", with(proxy + no_vip + "    pgmahout_network: 10.0.0.0/24, fd00::/64\n"),
        "both IPv4 and IPv6"},
-      {"one-entrance", with(no_vip), "without HAProxy clients have no other entrance"},
+      {"one-entrance", with(no_vip), "without HAProxy clients have no other endpoint"},
       {"one-entrance", with("    pgmahout_entry_address: db.example.org\n"), "cannot be combined"},
       {"one-entrance", with(proxy + no_vip + "    pgmahout_entry_hook: move\n"),
        "needs the address"},
@@ -170,10 +170,11 @@ std::vector<Violation> about_versions_and_capacity() {
 std::vector<Violation> about_replication() {
   return {
       {"enough-confirmers", with("    pgmahout_synchronous_confirmations: 3\n"),
-       "pgmahout_synchronous_confirmations: 3 other nodes cannot confirm a commit: there are 2"},
+       "pgmahout_synchronous_confirmations: 3 other nodes cannot acknowledge a commit: there are "
+       "2"},
       {"enough-confirmers",
        with("    pgmahout_synchronous: priority\n    pgmahout_synchronous_confirmations: 14\n"),
-       "14 other nodes cannot confirm"},
+       "14 other nodes cannot acknowledge"},
       {"failover-possible", with("    pgmahout_synchronous: off\n"),
        "pgmahout_synchronous: with off, no standby can prove"},
       {"nothing-acknowledged-alone", with("    pgmahout_standbys_lost: degrade\n"),
@@ -489,7 +490,7 @@ std::vector<Violation> about_proxmox() {
       {"vms-have-a-mark", with(on("mark", "")), "the VMs need a mark"},
       {"vms-have-a-gateway", with(on("gateway", "10.9.0.1")), "a router in 10.0.0.0/24"},
       {"vms-have-a-source", with(on("image", "")), "the VMs need a cloud image"},
-      {"vms-have-a-source", with(on("image", "http://example.com/a.qcow2")), "nothing vouches"},
+      {"vms-have-a-source", with(on("image", "http://example.com/a.qcow2")), "nothing verifies"},
       {"vms-can-be-named",
        {.hosts = kTwo + "    post_gres: {ansible_host: 10.0.0.183}\n",
         .variables = on("vlan", "0")},
@@ -639,18 +640,25 @@ TEST_CASE("settings that work but are unwise cause a warning") {
     REQUIRE(loaded.has_value());
     return loaded->warnings.size() == 1 ? loaded->warnings.front() : "";
   };
-  CHECK(warning(with_hosts(kTwo)).find("with two nodes") != std::string::npos);
   CHECK(warning(with("    pgmahout_postgresql_data_directory: /pgdata/\n"))
             .find("new nodes are refused; /pgdata/15/data works") != std::string::npos);
-  CHECK(warning(with_hosts(hosts(4))).find("4 nodes survive no more failures than 3") !=
-        std::string::npos);
   CHECK(warning(with_hosts(kTwo + "    n3: {ansible_host: 10.0.0.3, "
                                   "pgmahout_watchdog_priority: 128}\n"))
             .find("the same watchdog priority") != std::string::npos);
-  CHECK(warning(with("    pgmahout_pgpool_version: 4.6\n")).find("4.6.3 or later") !=
-        std::string::npos);
-  CHECK(warning(with("    pgmahout_pgpool_version: 4.1\n")).find("no longer maintained") !=
-        std::string::npos);
+}
+
+TEST_CASE("a sound choice with a drawback gets a note, and no warning") {
+  const auto note = [](const Sample& sample) {
+    const auto loaded = load_sample(sample);
+    REQUIRE(loaded.has_value());
+    CHECK(loaded->warnings.empty());
+    REQUIRE(loaded->notes.size() == 1);
+    return loaded->notes.front();
+  };
+  CHECK(note(with_hosts(kTwo)).contains("with two nodes"));
+  CHECK(note(with_hosts(hosts(4))).contains("4 nodes survive no more failures than 3"));
+  CHECK(note(with("    pgmahout_pgpool_version: 4.6\n")).contains("4.6.3 or later"));
+  CHECK(note(with("    pgmahout_pgpool_version: 4.1\n")).contains("no longer maintained"));
 }
 
 TEST_CASE("a lab may have weak passwords, but no empty ones") {

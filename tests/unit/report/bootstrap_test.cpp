@@ -3,6 +3,7 @@
 #include "controller/report/bootstrap_output.hpp"
 #include "controller/report/connection.hpp"
 #include "controller/report/playbook_progress.hpp"
+#include "controller/report/status_output.hpp"
 #include "controller/report/verification_output.hpp"
 #include "golden.hpp"
 #include "text.hpp"
@@ -80,6 +81,66 @@ TEST_CASE("how clients connect, without any password") {
   for (const auto& words : {text.psql, text.uri, text.jdbc, text.npgsql, text.go, text.node,
                             text.asyncpg, text.servers})
     CHECK(contains(words, "=ca.crt"));
+}
+
+TEST_CASE("each driver gets the password in its own syntax, and only if the login has one") {
+  model::Cluster cluster{.vip = "10.0.0.9"};
+  cluster.tls.mode = model::TlsMode::required;
+  model::ClientLogin login{.user = "app", .database = "shop", .ca_file = "/my ca/ca.crt"};
+  const auto string_for = [&](std::string_view driver) {
+    return report::connection_string(driver, cluster, login, {}).value_or("");
+  };
+  for (const auto& driver : report::driver_names())
+    CHECK(contains(string_for(driver), "ca/ca.crt"));
+  CHECK_FALSE(contains(string_for("env"), "*"));
+  login.password = model::Secret("a'b; &c");
+  CHECK(contains(string_for("libpq"), R"( password='a\'b; &c' )"));
+  CHECK(contains(string_for("npgsql"), ";Password='a''b; &c';"));
+  CHECK(contains(string_for("env"), R"(PGPASSWORD='a'\''b; &c')"));
+  CHECK(contains(string_for("jdbc"), "&password=a%27b%3B%20%26c&"));
+  for (const char* driver : {"url", "pgx", "node", "asyncpg", "env"})
+    CHECK(contains(string_for(driver), "://app:a%27b%3B%20%26c@10.0.0.9:9999/shop?"));
+  cluster.vip.clear();
+  cluster.nodes = {{.name = "n1", .address = "10.0.0.1"}, {.name = "n2", .address = "10.0.0.2"}};
+  CHECK_FALSE(report::connection_string("node", cluster, login, {}).has_value());
+}
+
+TEST_CASE("bootstrap ends with what is still missing") {
+  model::Cluster cluster{.name = "db", .vip = "10.0.0.9"};
+  cluster.monitoring.kind = model::Monitors::prometheus;
+  auto text = report::welcome_text(cluster, {"-i", "my cluster"});
+  for (const char* words : {"Clients connect to 10.0.0.9", "pgmahout psql -i 'my cluster'",
+                            "NO BACKUPS", "Nobody gets alerts"})
+    CHECK(contains(text, words));
+  cluster.backup.target = "/mnt/backups";
+  cluster.monitoring.receivers = model::Secret("ops@example.com");
+  CHECK_FALSE(contains(report::welcome_text(cluster, {}), " yet"));
+}
+
+TEST_CASE("a warning stands once for all nodes, and once for preflight and verify") {
+  const auto warning = [](std::vector<std::string> evidence) {
+    return model::Verification{
+        .checks = {{.id = "x", .verdict = model::Verdict::warn, .evidence = std::move(evidence)}}};
+  };
+  const auto verified = warning({"n1: a hole", "n1: another", "n2: a hole", "n3: a hole"});
+  CHECK(contains(report::verification_text(verified, {}),
+                 "- n1, n2, n3: a hole\n           - n1: another\n"));
+  const auto later = report::verification_text(
+      report::without_repeats(verified, warning({"n1: a hole; more", "n2: a hole", "n3: a hole"})),
+      {});
+  CHECK(contains(later, "n1: another"));
+  CHECK_FALSE(contains(later, "a hole"));
+}
+
+TEST_CASE("status names all nodes of a finding in one line") {
+  const auto on = [](const std::string& node, const std::string& next) {
+    return model::Finding{.id = "x", .node = node, .what = "it is full", .next = next};
+  };
+  const model::ClusterStatus status{
+      .findings = {on("d", "run df on d"), on("n2", "call me"), on("n3", "run df on n3")}};
+  const auto text = report::status_text(status, {});
+  CHECK(contains(text, "d, n3: it is full\n          > run df on NODE\n"));
+  CHECK(contains(text, " n2: it is full\n          > call me\n"));
 }
 
 TEST_CASE("how far a playbook is, in one line that fits") {

@@ -98,12 +98,11 @@ bool run_verification(BootstrapWork& work) {
   if (!verification) return work.give_up({verification.error()});
   if (was_stopped(work)) return false;
   work.result.verification = *verification;
-  print_table(work, *verification);
+  print_table(work, report::without_repeats(*verification, work.result.preflight));
   work.result.exit_code = exit_code(*verification);
   if (work.result.exit_code != ExitCode::ok) return false;
   work.result.connection = report::connection_text(
       work.cluster, client_timers(settings::timers_of(work.cluster.failover_profile)));
-  if (!work.options.json) std::cout << report::connection_lines(*work.result.connection);
   return true;
 }
 
@@ -117,12 +116,25 @@ ExitCode restore_lost_cluster(const BootstrapWork& work) {
   return restore_whole(options, **access);
 }
 
+// The options that the next commands need too. Those of -e are left out, because they may be
+// secret.
+std::vector<std::string> inventory_words(inventory::LoadOptions load) {
+  load.extra_vars.clear();
+  auto words = ansible_arguments(load);
+  words.insert(words.begin(), {"-i", load.inventory});
+  if (load.vault_password_file)
+    words.insert(words.end(), {"--vault-password-file", *load.vault_password_file});
+  return words;
+}
+
 void carry_out(BootstrapWork& work, const std::filesystem::path& playbook) {
   if (!provide_machines(work)) return;
   if (!trust_hosts(work) || !ensure_ansible_login(work) || !check_machines(work)) return;
   if (!ask_to_begin(work) || !play(work, playbook) || work.options.check) return;
-  if (!run_verification(work) || !work.options.from_backups) return;
-  work.result.exit_code = restore_lost_cluster(work);
+  if (!run_verification(work)) return;
+  if (work.options.from_backups) work.result.exit_code = restore_lost_cluster(work);
+  if (work.result.exit_code == ExitCode::ok && !work.options.json)
+    std::cout << report::welcome_text(work.cluster, inventory_words(work.options.load));
 }
 
 // Checked before any machine is touched.

@@ -58,7 +58,7 @@ model::ExitCode copy(const CopyOptions& options) {
 void add_copy(CLI::App& app, Action& action) {
   const auto options = std::make_shared<CopyOptions>();
   CLI::App* command = app.add_subcommand(
-      "copy", "Fill a cluster for staging or a rehearsal from another cluster's backups");
+      "copy", "Fill a cluster for staging or a trial from another cluster's backups");
   command->footer(
       "example: pgmahout copy --from inventories/production -i inventories/staging\n"
       "an earlier moment: pgmahout copy --from inventories/production --to-time "

@@ -40,6 +40,7 @@ model::ExitCode describe(const InventoryOptions& options) {
   const auto loaded = inventory::load(options.load);
   if (!loaded) return refuse(loaded.error());
   for (const auto& warning : loaded->warnings) std::cerr << "pgmahout: " << warning << "\n";
+  for (const auto& note : loaded->notes) std::cerr << "pgmahout: " << note << "\n";
   std::cout << model::to_json(loaded->cluster).dump(2) << "\n";
   return model::ExitCode::ok;
 }

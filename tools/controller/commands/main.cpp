@@ -22,6 +22,7 @@ int run(int argc, char** argv) {
   cli::add_clone(app, action);
   cli::add_drill(app, action);
   cli::add_completion(app, action);
+  cli::add_connection_string(app, action);
   cli::add_copy(app, action);
   cli::add_diagnose(app, action);
   cli::add_exit_codes(app, action);
@@ -37,6 +38,7 @@ int run(int argc, char** argv) {
   cli::add_move(app, action);
   cli::add_pause(app, action);
   cli::add_preflight(app, action);
+  cli::add_psql(app, action);
   cli::add_rejoin(app, action);
   cli::add_reload(app, action);
   cli::add_render(app, action);

@@ -139,7 +139,7 @@ model::Proposal proposal_to_move(const MoveOptions& options, Access& access,
 model::ExitCode move_cluster(const MoveOptions& options) {
   if (options.change.access.load.inventory.empty())
     return refuse({{.kind = model::ErrorKind::usage,
-                    .what = "a move is ordered from the controller",
+                    .what = "a move is run from the controller",
                     .hint = "name the inventory with -i"}});
   const auto access = Access::open(options.change.access);
   if (!access) return refuse(access.error());

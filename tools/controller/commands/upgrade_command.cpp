@@ -43,7 +43,7 @@ model::ExitCode upgrade(UpgradeOptions options) {
                     .hint = "name the inventory with -i"}});
   if (options.wish.online && options.wish.copies)
     return refuse({{.kind = model::ErrorKind::usage,
-                    .what = "--copy is a way of the offline upgrade",
+                    .what = "--copy belongs to the offline upgrade",
                     .hint = "leave out --copy or --online"}});
   const auto site = act::find_playbook(options.playbook, load.inventory);
   if (!site) return refuse({site.error()});

@@ -21,6 +21,7 @@ namespace pgmahout::inventory {
 struct Diagnostics {
   model::Errors errors;
   std::vector<std::string> warnings;
+  std::vector<std::string> notes;  ///< drawbacks of a sound choice; they quote no value
   SecretFilter concealed;
   /// Positions of YAML timestamps whose normalised text differs from the source.
   std::set<std::tuple<const std::string*, int, int>> times;

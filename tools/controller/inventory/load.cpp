@@ -110,7 +110,8 @@ std::expected<Loaded, model::Errors> checked_cluster(const LoadOptions& options,
   diagnostics.conceal();
   if (!diagnostics.errors.empty()) return sorted(std::move(diagnostics.errors));
   std::ranges::sort(bound.cluster.nodes, {}, &model::Node::id);
-  return Loaded{std::move(bound.cluster), std::move(diagnostics.warnings)};
+  return Loaded{std::move(bound.cluster), std::move(diagnostics.warnings),
+                std::move(diagnostics.notes)};
 }
 
 }  // namespace

@@ -42,6 +42,7 @@ struct LoadOptions {
 struct Loaded {
   model::Cluster cluster;
   std::vector<std::string> warnings;  ///< one line each, prefixed with the position if known
+  std::vector<std::string> notes;     ///< only `init` and `inventory` show these
 };
 
 /// Reads an Ansible inventory: the hosts of its group postgres become the nodes, by id, every

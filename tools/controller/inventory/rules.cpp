@@ -45,6 +45,11 @@ void RuleContext::warn(const std::string& what) const {
   diagnostics->warn(place_of(*bound, key, ""), std::string(key) + ": " + what);
 }
 
+void RuleContext::note(const std::string& what) const {
+  diagnostics->notes.push_back(to_string(model::Error{
+      .what = std::string(key) + ": " + what, .where = place_of(*bound, key, "").position()}));
+}
+
 std::vector<Rule> all_rules() {
   std::vector<Rule> rules;
   for (const auto part :

@@ -25,6 +25,8 @@ struct RuleContext {
                         const std::string& hint) const;
   /// A warning.
   void warn(const std::string& what) const;
+  /// For what is worth reading once, and is no mistake.
+  void note(const std::string& what) const;
 };
 
 /// A validation rule. It is skipped when one of the settings that it reads is invalid.

@@ -57,7 +57,7 @@ std::vector<std::string> switchover_steps(const model::Cluster& cluster,
   const auto stack = model::traits_of(cluster);
   if (stack.runs_server)
     return {stack.manager + " stops the server and gives up the leader key: " + from.name,
-            "take the key, pass the gate and promote: " + to.name,
+            "take the key, pass the promotion gate and promote: " + to.name,
             "start as a standby: " + from.name};
   auto plan = secure(from.id, true, seen);
   const auto promotion = promote(to.id, from.id, seen);

@@ -1,12 +1,15 @@
 #include "controller/report/bootstrap_output.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "controller/model/safe_text.hpp"
 #include "controller/report/or_null.hpp"
 #include "controller/report/verification_output.hpp"
+#include "model/entrance.hpp"
 
 namespace pgmahout::report {
 
@@ -136,6 +139,24 @@ std::string playbook_text(const model::PlaybookRun& run, bool check) {
     for (const auto& failure : last_failures(run))
       text += fmt::format("{}: \"{}\" failed: {}\n", failure.host, failure.task, failure.message);
   return text + "log: " + run.log + "\n";
+}
+
+std::string welcome_text(const model::Cluster& cluster, const std::vector<std::string>& inventory) {
+  std::string options;
+  for (const auto& word : inventory) options += " " + model::shell_word(word);
+  std::string text = fmt::format(
+      "\nThe cluster {0} works. Clients connect to {1}.\n"
+      "  pgmahout psql{2}                 opens a session\n"
+      "  pgmahout connection-string{2}    prints what your application needs\n",
+      cluster.name, fmt::join(model::entrance_hosts(cluster), ", "), options);
+  if (!cluster.backup.wanted())
+    text += "There are NO BACKUPS yet: set pgmahout_backup_target, and run bootstrap again.\n";
+  if (cluster.monitoring.kind == model::Monitors::off)
+    text += "Nobody gets alerts yet: set pgmahout_monitoring and pgmahout_alert_receivers.\n";
+  else if (cluster.monitoring.kind == model::Monitors::prometheus &&
+           cluster.monitoring.receivers.empty())
+    text += "Nobody gets alerts yet: set pgmahout_alert_receivers, and run bootstrap again.\n";
+  return text;
 }
 
 std::string bootstrap_json(const model::Bootstrap& bootstrap) {

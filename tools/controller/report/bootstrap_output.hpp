@@ -3,6 +3,7 @@
 #include <string>
 
 #include "model/bootstrap.hpp"
+#include "model/cluster.hpp"
 
 namespace pgmahout::report {
 
@@ -14,5 +15,10 @@ namespace pgmahout::report {
 
 /// One JSON object, whose schema is docs/schemas/bootstrap.json. Ends with a newline.
 [[nodiscard]] std::string bootstrap_json(const model::Bootstrap& bootstrap);
+
+/// The last lines of a run that has succeeded: how to connect, and what is still missing.
+/// `inventory` are the options that name it.
+[[nodiscard]] std::string welcome_text(const model::Cluster& cluster,
+                                       const std::vector<std::string>& inventory);
 
 }  // namespace pgmahout::report

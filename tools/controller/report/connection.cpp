@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 
 #include "controller/model/safe_text.hpp"
@@ -22,36 +23,6 @@ std::string keyword_value(const std::string& text) {
   return quoted + "'";
 }
 
-// The timers as libpq parameters, for a connection string or a URI.
-std::string timer_words(const model::ClientTimers& timers, char between) {
-  return fmt::format(
-      "connect_timeout={1}{0}keepalives_idle={2}{0}keepalives_interval={3}{0}keepalives_count={4}"
-      "{0}tcp_user_timeout={5}",
-      between, timers.connect_seconds, timers.idle_seconds, timers.interval_seconds, timers.count,
-      timers.unanswered_ms);
-}
-
-// libpq and JDBC have the same names for these.
-std::string encryption_words(const model::Cluster& cluster, char between) {
-  if (cluster.tls.mode != model::TlsMode::required) return "";
-  return fmt::format("{0}sslmode=verify-full{0}sslrootcert=ca.crt", between);
-}
-
-std::string psql(const std::string& hosts, int port, const std::string& words) {
-  return fmt::format("psql \"host={} port={} {}\"", hosts, port, words);
-}
-
-std::string addresses(const model::Cluster& cluster) {
-  std::string list;
-  for (const auto& node : cluster.nodes) list += (list.empty() ? "" : ",") + node.address;
-  return list;
-}
-
-// A URL's query, from words that each begin with "&".
-std::string query_of(const std::string& words) {
-  return words.empty() ? "" : "?" + words.substr(1);
-}
-
 // ADO.NET's quoting.
 std::string npgsql_value(const std::string& text) {
   if (text.find_first_of(" ;='\"") == std::string::npos) return text;
@@ -60,75 +31,177 @@ std::string npgsql_value(const std::string& text) {
   return quoted + "'";
 }
 
+// In a URL's query, where a slash may stay.
+std::string path_in_url(const std::string& path) {
+  std::string text;
+  for (const char each : path)
+    text += each == '/' ? "/" : model::percent_encoded(std::string_view(&each, 1));
+  return text;
+}
+
 // For drivers without tcp_user_timeout. Nothing else ends their wait for a host that has gone.
 constexpr int kStatementSeconds = 60;
+constexpr const char* kMasked = "********";
 
-/// Where clients connect, and as whom.
-struct ClientEndpoint {
-  std::string user;
-  std::string database;
-  int port = 0;
-  std::string hosts;  ///< with commas between them
-  std::string place;  ///< hosts, port and database, as in a URL
+/// One login at one port, in the syntax of each driver.
+class ClientRoute {
+ public:
+  // Pgpool-II reports the state of its lowest-numbered node to clients, so target_session_attrs
+  // works only with HAProxy. A login waits while PgBouncer holds its clients back.
+  ClientRoute(const model::Cluster& cluster, model::ClientLogin login, model::ClientTimers timers)
+      : login_(std::move(login)),
+        timers_(timers),
+        hosts_(model::entrance_hosts(cluster)),
+        port_(cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port),
+        needs_primary_(cluster.proxy.wanted && login_.port == model::ClientPort::primary),
+        verifies_(cluster.tls.mode == model::TlsMode::required) {
+    constexpr std::int64_t kHeldLoginSeconds = 10;
+    if (login_.port == model::ClientPort::read_only) port_ = cluster.proxy.read_port;
+    if (login_.port != model::ClientPort::pooled) return;
+    port_ = cluster.pooler.port;
+    timers_.connect_seconds = std::max(timers_.connect_seconds, kHeldLoginSeconds);
+  }
+
+  [[nodiscard]] ClientRoute straight_to_servers(const model::Cluster& cluster) const {
+    ClientRoute route = *this;
+    route.hosts_.clear();
+    for (const auto& node : cluster.nodes) route.hosts_.push_back(node.address);
+    route.port_ = cluster.postgresql.port;
+    route.needs_primary_ = true;
+    return route;
+  }
+
+  [[nodiscard]] std::string libpq() const {
+    std::string text = fmt::format("host={} port={} dbname={} user={} ", hosts(), port_,
+                                   keyword_value(login_.database), keyword_value(login_.user));
+    if (has_password()) text += "password=" + keyword_value(password()) + " ";
+    text += timer_parameters(' ');
+    if (verifies_) text += " sslmode=verify-full sslrootcert=" + keyword_value(login_.ca_file);
+    return text + (needs_primary_ ? " target_session_attrs=read-write" : "");
+  }
+
+  [[nodiscard]] std::string psql() const { return "psql \"" + libpq() + "\""; }
+
+  [[nodiscard]] std::string url() const { return libpq_url(kMasked); }
+
+  [[nodiscard]] std::string jdbc() const {
+    return fmt::format(
+        "jdbc:postgresql://{}?user={}&password={}&connectTimeout={}&socketTimeout={}&"
+        "tcpKeepAlive=true{}{}",
+        place(), model::percent_encoded(login_.user),
+        has_password() ? model::percent_encoded(password()) : kMasked, timers_.connect_seconds,
+        kStatementSeconds, verification('&'), needs_primary_ ? "&targetServerType=primary" : "");
+  }
+
+  [[nodiscard]] std::string npgsql() const {
+    return fmt::format(
+        "Host={};Port={};Database={};Username={}{};Timeout={};Command Timeout={};Keepalive=5{}",
+        hosts(), port_, npgsql_value(login_.database), npgsql_value(login_.user),
+        has_password() ? ";Password=" + npgsql_value(password()) : "", timers_.connect_seconds,
+        kStatementSeconds,
+        verifies_ ? ";SSL Mode=VerifyFull;Root Certificate=" + npgsql_value(login_.ca_file) : "");
+  }
+
+  // pgx would send libpq's keepalives to the server.
+  [[nodiscard]] std::string go() const {
+    return fmt::format("postgres://{}?connect_timeout={}{}{}", authority(), timers_.connect_seconds,
+                       verification('&'), only_primary());
+  }
+
+  // Empty for a list of hosts, which node-postgres does not know.
+  [[nodiscard]] std::string node() const {
+    if (hosts_.size() > 1) return "";
+    return fmt::format(R"({{connectionString: "postgres://{}{}", connectionTimeoutMillis: {}000, )"
+                       "query_timeout: {}000, keepAlive: true}}",
+                       authority(), verification('?'), timers_.connect_seconds, kStatementSeconds);
+  }
+
+  [[nodiscard]] std::string asyncpg() const {
+    return fmt::format(R"("postgres://{}{}", timeout={}, command_timeout={})", authority(),
+                       verification('?'), timers_.connect_seconds, kStatementSeconds);
+  }
+
+  // libpq has no variables for keepalives, so only the URL holds them.
+  [[nodiscard]] std::string environment() const {
+    std::string text;
+    const auto add = [&](bool is_wanted, const char* name, const std::string& value) {
+      if (is_wanted) text += fmt::format("{}={}\n", name, model::shell_word(value));
+    };
+    add(true, "PGHOST", hosts());
+    add(true, "PGPORT", std::to_string(port_));
+    add(true, "PGDATABASE", login_.database);
+    add(true, "PGUSER", login_.user);
+    add(has_password(), "PGPASSWORD", password());
+    add(true, "PGCONNECT_TIMEOUT", std::to_string(timers_.connect_seconds));
+    add(verifies_, "PGSSLMODE", "verify-full");
+    add(verifies_, "PGSSLROOTCERT", login_.ca_file);
+    add(needs_primary_, "PGTARGETSESSIONATTRS", "read-write");
+    return text + "DATABASE_URL=" + model::shell_word(libpq_url(""));
+  }
+
+ private:
+  [[nodiscard]] bool has_password() const { return !login_.password.empty(); }
+  [[nodiscard]] const std::string& password() const { return login_.password.reveal(); }
+  [[nodiscard]] std::string hosts() const { return fmt::format("{}", fmt::join(hosts_, ",")); }
+
+  [[nodiscard]] std::string place() const {
+    std::vector<std::string> all;
+    for (const auto& host : hosts_)
+      all.push_back(fmt::format("{}:{}", host.contains(':') ? "[" + host + "]" : host, port_));
+    return fmt::format("{}/{}", fmt::join(all, ","), model::percent_encoded(login_.database));
+  }
+
+  [[nodiscard]] std::string authority(const std::string& without_password = "") const {
+    const std::string secret =
+        has_password() ? model::percent_encoded(password()) : without_password;
+    return model::percent_encoded(login_.user) + (secret.empty() ? "" : ":" + secret) + "@" +
+           place();
+  }
+
+  [[nodiscard]] std::string libpq_url(const std::string& without_password) const {
+    return fmt::format("postgresql://{}?{}{}{}", authority(without_password), timer_parameters('&'),
+                       verification('&'), only_primary());
+  }
+
+  [[nodiscard]] std::string timer_parameters(char between) const {
+    return fmt::format(
+        "connect_timeout={1}{0}keepalives_idle={2}{0}keepalives_interval={3}{0}"
+        "keepalives_count={4}{0}tcp_user_timeout={5}",
+        between, timers_.connect_seconds, timers_.idle_seconds, timers_.interval_seconds,
+        timers_.count, timers_.unanswered_ms);
+  }
+
+  // libpq and JDBC have the same names for these.
+  [[nodiscard]] std::string verification(char first) const {
+    if (!verifies_) return "";
+    return fmt::format("{}sslmode=verify-full&sslrootcert={}", first, path_in_url(login_.ca_file));
+  }
+
+  [[nodiscard]] std::string only_primary() const {
+    return needs_primary_ ? "&target_session_attrs=read-write" : "";
+  }
+
+  model::ClientLogin login_;
+  model::ClientTimers timers_;
+  std::vector<std::string> hosts_;
+  int port_;
+  bool needs_primary_;
+  bool verifies_;
 };
 
-ClientEndpoint endpoint_of(const model::Cluster& cluster) {
-  const auto& server = cluster.postgresql;
-  const std::string without_users = server.superuser_from_network ? server.superuser : "USER";
-  ClientEndpoint endpoint{
-      .user = server.users.empty() ? without_users : server.users.front().name,
-      .database = server.databases.empty() ? "postgres" : server.databases.front().name,
-      .port = cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port,
-      .hosts = fmt::format("{}", fmt::join(model::entrance_hosts(cluster), ","))};
-  for (const auto& host : model::entrance_hosts(cluster))
-    endpoint.place += fmt::format("{}{}:{}", endpoint.place.empty() ? "" : ",",
-                                  host.contains(':') ? "[" + host + "]" : host, endpoint.port);
-  endpoint.place += "/" + model::percent_encoded(endpoint.database);
-  return endpoint;
-}
+struct DriverSyntax {
+  std::string_view name;
+  std::string (ClientRoute::*write)() const;
+};
 
-void add_drivers_without_libpq(const model::Cluster& cluster, const ClientEndpoint& endpoint,
-                               std::int64_t connect_seconds, model::ConnectionText& text) {
-  const bool proxied = cluster.proxy.wanted;
-  const std::string verified = encryption_words(cluster, '&');
-  const std::string url =
-      fmt::format("postgres://{}@{}", model::percent_encoded(endpoint.user), endpoint.place);
-  text.jdbc = fmt::format(
-      "jdbc:postgresql://{}?user={}&password=********&connectTimeout={}&socketTimeout={}&"
-      "tcpKeepAlive=true{}{}",
-      endpoint.place, model::percent_encoded(endpoint.user), connect_seconds, kStatementSeconds,
-      verified, proxied ? "&targetServerType=primary" : "");
-  text.npgsql = fmt::format(
-      "Host={};Port={};Database={};Username={};Timeout={};Command Timeout={};Keepalive=5{}",
-      endpoint.hosts, endpoint.port, npgsql_value(endpoint.database), npgsql_value(endpoint.user),
-      connect_seconds, kStatementSeconds,
-      verified.empty() ? "" : ";SSL Mode=VerifyFull;Root Certificate=ca.crt");
-  text.go = fmt::format("{}?connect_timeout={}{}{}", url, connect_seconds, verified,
-                        proxied ? "&target_session_attrs=read-write" : "");
-  // node-postgres knows no list of hosts.
-  if (!endpoint.hosts.contains(','))
-    text.node = fmt::format(
-        R"({{connectionString: "{}{}", connectionTimeoutMillis: {}000, query_timeout: {}000, )"
-        "keepAlive: true}}",
-        url, query_of(verified), connect_seconds, kStatementSeconds);
-  text.asyncpg = fmt::format(R"("{}{}", timeout={}, command_timeout={})", url, query_of(verified),
-                             connect_seconds, kStatementSeconds);
-}
-
-std::string login_words(const model::Cluster& cluster, const ClientEndpoint& endpoint,
-                        const model::ClientTimers& timers) {
-  return fmt::format("dbname={} user={} {}", keyword_value(endpoint.database),
-                     keyword_value(endpoint.user),
-                     timer_words(timers, ' ') + encryption_words(cluster, ' '));
-}
-
-// A login waits while PgBouncer holds its clients back.
-std::string through_pooler(const model::Cluster& cluster, const ClientEndpoint& endpoint,
-                           model::ClientTimers timers) {
-  constexpr std::int64_t kHeldLoginSeconds = 10;
-  timers.connect_seconds = std::max<std::int64_t>(timers.connect_seconds, kHeldLoginSeconds);
-  return psql(endpoint.hosts, cluster.pooler.port, login_words(cluster, endpoint, timers));
-}
+constexpr auto kDriverSyntaxes = std::to_array<DriverSyntax>({{"libpq", &ClientRoute::libpq},
+                                                              {"url", &ClientRoute::url},
+                                                              {"jdbc", &ClientRoute::jdbc},
+                                                              {"npgsql", &ClientRoute::npgsql},
+                                                              {"pgx", &ClientRoute::go},
+                                                              {"node", &ClientRoute::node},
+                                                              {"asyncpg", &ClientRoute::asyncpg},
+                                                              {"env", &ClientRoute::environment}});
 
 std::string entrance_name(const model::Cluster& cluster) {
   if (!cluster.vip.empty()) return "the virtual IP";
@@ -137,26 +210,44 @@ std::string entrance_name(const model::Cluster& cluster) {
 
 }  // namespace
 
-// Pgpool-II reports the state of its lowest-numbered node to clients, so target_session_attrs works
-// through the virtual IP only with HAProxy.
 model::ConnectionText connection_text(const model::Cluster& cluster,
                                       const model::ClientTimers& timers) {
-  const ClientEndpoint endpoint = endpoint_of(cluster);
-  const bool proxied = cluster.proxy.wanted;
-  const std::string who = login_words(cluster, endpoint, timers);
-  const std::string writer = " target_session_attrs=read-write";
-  model::ConnectionText text{
-      .psql = psql(endpoint.hosts, endpoint.port, who + (proxied ? writer : "")),
-      .uri = fmt::format("postgresql://{}:********@{}?{}{}", model::percent_encoded(endpoint.user),
-                         endpoint.place, timer_words(timers, '&') + encryption_words(cluster, '&'),
-                         proxied ? "&target_session_attrs=read-write" : ""),
-      .reads = proxied ? psql(endpoint.hosts, cluster.proxy.read_port, who) : "",
-      .servers = psql(addresses(cluster), cluster.postgresql.port, who + writer),
-      .pooled = cluster.pooler.wanted ? through_pooler(cluster, endpoint, timers) : "",
-      .through = entrance_name(cluster),
-      .authority = cluster.tls.mode == model::TlsMode::required};
-  add_drivers_without_libpq(cluster, endpoint, timers.connect_seconds, text);
-  return text;
+  const auto at = [&](model::ClientPort port) {
+    auto login = model::usual_login(cluster);
+    login.port = port;
+    return ClientRoute(cluster, login, timers);
+  };
+  const ClientRoute route = at(model::ClientPort::primary);
+  return {.psql = route.psql(),
+          .uri = route.url(),
+          .jdbc = route.jdbc(),
+          .npgsql = route.npgsql(),
+          .go = route.go(),
+          .node = route.node(),
+          .asyncpg = route.asyncpg(),
+          .reads = cluster.proxy.wanted ? at(model::ClientPort::read_only).psql() : "",
+          .servers = route.straight_to_servers(cluster).psql(),
+          .pooled = cluster.pooler.wanted ? at(model::ClientPort::pooled).psql() : "",
+          .through = entrance_name(cluster),
+          .authority = cluster.tls.mode == model::TlsMode::required};
+}
+
+std::vector<std::string> driver_names() {
+  std::vector<std::string> names;
+  for (const auto& syntax : kDriverSyntaxes) names.emplace_back(syntax.name);
+  return names;
+}
+
+model::Result<std::string> connection_string(std::string_view driver, const model::Cluster& cluster,
+                                             const model::ClientLogin& login,
+                                             const model::ClientTimers& timers) {
+  for (const auto& [name, write] : kDriverSyntaxes)
+    if (name == driver)
+      if (auto text = (ClientRoute(cluster, login, timers).*write)(); !text.empty()) return text;
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::refused,
+      .what = fmt::format("the driver {} cannot use a list of hosts", driver),
+      .hint = "give the cluster one address: a virtual IP, a load balancer or a hook"});
 }
 
 std::string connection_lines(const model::ConnectionText& connection) {
@@ -178,7 +269,7 @@ std::string connection_lines(const model::ConnectionText& connection) {
   text += "Straight to the servers, for drivers that skip an unreachable host:\n";
   add("list", connection.servers);
   text +=
-      "psycopg, PHP, Ruby and Perl take the words of libpq. Each part has its reason:\n"
+      "psycopg, PHP, Ruby and Perl take the string of libpq. Each part has its reason:\n"
       "- The connect timeout ends a login at a host that has gone.\n"
       "- tcp_user_timeout ends a write to such a host, and keepalives end the wait for its "
       "answer.\n"

@@ -1,5 +1,6 @@
 #include "controller/report/entry.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace pgmahout::report {
@@ -32,10 +33,33 @@ std::string in_tone(std::string_view text, Tone tone, const TextStyle& style) {
   return kColourByTone.at(static_cast<std::size_t>(tone)) + std::string(text) + "\033[0m";
 }
 
+std::vector<std::string> once_for_all_nodes(const std::vector<std::string>& lines) {
+  struct Said {
+    std::string nodes;
+    std::string text;
+  };
+  std::vector<Said> all;
+  for (const auto& line : lines) {
+    const auto colon = line.find(": ");
+    const bool names_node = colon != std::string::npos && line.find(' ') == colon + 1;
+    const Said said{line.substr(0, names_node ? colon : 0), line.substr(names_node ? colon : 0)};
+    const auto same = std::ranges::find(all, said.text, &Said::text);
+    if (names_node && same != all.end())
+      same->nodes += ", " + said.nodes;
+    else
+      all.push_back(said);
+  }
+  std::vector<std::string> joined;
+  joined.reserve(all.size());
+  for (const auto& [nodes, text] : all) joined.push_back(nodes + text);
+  return joined;
+}
+
 std::string entry_text(const Entry& entry, std::size_t margin, const TextStyle& style) {
   std::string text = first_lines(entry, margin, style.width);
   text.replace(0, entry.mark.word.size(), in_tone(entry.mark.word, entry.mark.tone, style));
-  for (const auto& line : entry.evidence) text += indented(line, margin, "- ", style.width);
+  for (const auto& line : once_for_all_nodes(entry.evidence))
+    text += indented(line, margin, "- ", style.width);
   for (const auto& line : entry.explanation) text += indented(line, margin, "", style.width);
   if (!entry.next.empty()) text += indented(entry.next, margin, "> ", style.width);
   return text;

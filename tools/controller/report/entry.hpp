@@ -49,4 +49,7 @@ struct Entry {
 /// The margin for the marks of severities: the longest and two blanks.
 inline constexpr std::size_t kSeverityMargin = 10;
 
+/// Of lines that say the same after "NODE: ", only the first stays. It then names all their nodes.
+[[nodiscard]] std::vector<std::string> once_for_all_nodes(const std::vector<std::string>& lines);
+
 }  // namespace pgmahout::report

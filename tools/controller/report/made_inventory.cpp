@@ -1,32 +1,18 @@
 #include "controller/report/made_inventory.hpp"
 
-#include <algorithm>
-#include <cctype>
 #include <nlohmann/json.hpp>
-#include <string_view>
 #include <tuple>
 #include <vector>
+
+#include "controller/model/safe_text.hpp"
 
 namespace pgmahout::report {
 
 namespace {
 
-// Quotes for a shell, because the user will copy these commands.
-std::string shell_word(const std::string& text) {
-  const auto plain = [](char character) {
-    const auto byte = static_cast<unsigned char>(character);
-    return std::isalnum(byte) != 0 || std::string_view("/._-+:@%").contains(character);
-  };
-  if (!text.empty() && std::ranges::all_of(text, plain)) return text;
-  std::string quoted = "'";
-  for (const char character : text)
-    quoted += character == '\'' ? "'\\''" : std::string(1, character);
-  return quoted + "'";
-}
-
 std::vector<std::string> next_commands(const model::MadeInventory& made) {
-  const std::string directory = shell_word(made.directory);
-  return {"export ANSIBLE_VAULT_PASSWORD_FILE=" + shell_word(made.vault_password_file),
+  const std::string directory = model::shell_word(made.directory);
+  return {"export ANSIBLE_VAULT_PASSWORD_FILE=" + model::shell_word(made.vault_password_file),
           "pgmahout inventory -i " + directory, "pgmahout bootstrap -i " + directory,
           "pgmahout verify -i " + directory};
 }

@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cctype>
 
 #include "controller/report/copy_progress.hpp"
 #include "controller/report/entry.hpp"
@@ -80,6 +81,13 @@ std::string role_cell(const NodeStatus& node) {
   return std::string(to_string(node.role)) + (odd ? "*" : "");
 }
 
+// The JSON keeps the names on the left.
+std::string state_cell(const NodeStatus& node) {
+  if (node.state == "silent") return "unreachable";
+  if (node.state == "frozen") return "receipt stopped";
+  return node.state == "not vouching" ? "WAL incomplete" : node.state;
+}
+
 Table table_of(const ClusterStatus& status) {
   Table table{.columns = {{"node"},
                           {"role"},
@@ -94,7 +102,7 @@ Table table_of(const ClusterStatus& status) {
                           {"guard", 7}}};
   for (const NodeStatus& node : status.nodes) {
     const bool has_position = node.timeline.number != 0;
-    table.rows.push_back({node.name, role_cell(node), node.state,
+    table.rows.push_back({node.name, role_cell(node), state_cell(node),
                           has_position ? std::to_string(node.timeline.number) : "",
                           has_position ? to_string(node.lsn) : "", lag_cell(node), node.sync,
                           node.slot, node.pgpool, node.watchdog, node.guarded ? "on" : "off"});
@@ -122,21 +130,53 @@ std::string slots_text(const ClusterStatus& status, const TextStyle& style) {
   return text.empty() ? "" : text + "\n";
 }
 
-std::string finding_text(const model::Finding& finding, const TextStyle& style) {
-  const std::string where = finding.node.empty() ? "" : finding.node + ": ";
-  return entry_text(
-      {.mark = mark_of(finding.severity), .what = where + finding.what, .next = finding.next},
-      kSeverityMargin, style);
+// The remedy with NODE in place of the node's name, where that stands as a word of its own.
+std::string remedy_for_any_node(const model::Finding& finding) {
+  const auto is_of_name = [](char letter) {
+    return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '-' || letter == '_';
+  };
+  const std::string& name = finding.node;
+  std::string text = " " + finding.next + " ";
+  for (auto at = text.find(name); at != std::string::npos; at = text.find(name, at + 1))
+    if (text[at - 1] == ' ' && !is_of_name(text[at + name.size()]))
+      text.replace(at, name.size(), "NODE");
+  return text.substr(1, text.size() - 2);
+}
+
+bool are_alike(const model::Finding& one, const model::Finding& other) {
+  return !one.node.empty() && !other.node.empty() && one.severity == other.severity &&
+         one.what == other.what && remedy_for_any_node(one) == remedy_for_any_node(other);
+}
+
+// A finding that holds on several nodes stands once, with all their names.
+std::string findings_text(std::vector<model::Finding> findings, const TextStyle& style) {
+  std::string text;
+  while (!findings.empty()) {
+    auto shown = findings.front();
+    findings.erase(findings.begin());
+    const auto first = shown;
+    std::erase_if(findings, [&](const model::Finding& later) {
+      if (!are_alike(first, later)) return false;
+      shown.node += ", " + later.node;
+      shown.next = remedy_for_any_node(first);
+      return true;
+    });
+    const std::string where = shown.node.empty() ? "" : shown.node + ": ";
+    text += entry_text(
+        {.mark = mark_of(shown.severity), .what = where + shown.what, .next = shown.next},
+        kSeverityMargin, style);
+  }
+  return text;
 }
 
 }  // namespace
 
 std::string status_text(const ClusterStatus& status, const TextStyle& style) {
-  std::string text = head(status) + readiness_lines(status, style) + pause_line(status, style) +
-                     "\n" + table_text(table_of(status), style.width) + "\n" + tags_text(status) +
-                     slots_text(status, style);
-  for (const auto& finding : status.findings) text += finding_text(finding, style);
-  return text + (status.findings.empty() ? "all is well\n" : "");
+  const std::string text = head(status) + readiness_lines(status, style) +
+                           pause_line(status, style) + "\n" +
+                           table_text(table_of(status), style.width) + "\n" + tags_text(status) +
+                           slots_text(status, style);
+  return text + (status.findings.empty() ? "all is well\n" : findings_text(status.findings, style));
 }
 
 }  // namespace pgmahout::report

@@ -54,6 +54,22 @@ std::string verification_text(const model::Verification& verification, const Tex
   return text + summary_text(verification, style.width);
 }
 
+model::Verification without_repeats(model::Verification verification,
+                                    const std::optional<model::Verification>& earlier) {
+  if (!earlier) return verification;
+  const auto was_shown = [&](const std::string& line) {
+    return std::ranges::any_of(earlier->checks, [&](const model::CheckResult& check) {
+      return check.verdict == Verdict::warn &&
+             std::ranges::any_of(check.evidence,
+                                 [&](const std::string& shown) { return shown.starts_with(line); });
+    });
+  };
+  for (auto& check : verification.checks)
+    if (check.verdict == Verdict::warn && std::erase_if(check.evidence, was_shown) > 0)
+      check.evidence.emplace_back("see the warning of the preflight checks above");
+  return verification;
+}
+
 nlohmann::ordered_json verification_document(const model::Verification& verification) {
   nlohmann::ordered_json summary;
   for (const Verdict verdict : kVerdicts)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 
 #include "controller/report/text_style.hpp"
@@ -18,5 +19,9 @@ namespace pgmahout::report {
 
 /// The same as JSON text, which ends with a newline.
 [[nodiscard]] std::string verification_json(const model::Verification& verification);
+
+/// Evidence for a warning that the preflight checks have shown gives way to a line that says so.
+[[nodiscard]] model::Verification without_repeats(
+    model::Verification verification, const std::optional<model::Verification>& earlier);
 
 }  // namespace pgmahout::report

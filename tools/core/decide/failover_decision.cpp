@@ -110,8 +110,8 @@ std::string too_few_hosts(const model::Replication& replication, std::size_t sil
                           std::size_t nodes) {
   if (replication.durability == model::Durability::required || 2 * silent_hosts <= nodes) return "";
   return std::to_string(silent_hosts) + " of " + std::to_string(nodes) +
-         " hosts are silent here, or cannot be frozen: this may be the smaller part of a network "
-         "that is cut";
+         " hosts are unreachable from here, or cannot stop their WAL receipt: this may be the "
+         "smaller part of a network that is cut";
 }
 
 bool too_few_standbys(const model::Observation& seen, int lost_id,

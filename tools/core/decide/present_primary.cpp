@@ -119,7 +119,7 @@ model::Result<std::string> sole_primary(const model::Observation& observation,
   if (writers.empty())
     return refuse(
         "no node is primary" + (silent.empty() ? "" : "; these did not answer: " + silent),
-        "start the primary, or bring the silent nodes back");
+        "start the primary, or bring the unreachable nodes back");
   const auto& name = writers.front();
   if (wanted.empty() && present_primary(observation, replication) == nullptr)
     return refuse(name + " accepts writes, but other nodes have WAL that it lacks",

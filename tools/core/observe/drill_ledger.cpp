@@ -29,7 +29,7 @@ constexpr const char* kDoubled =
     "SELECT id::text FROM pgmahout_drill.ledger GROUP BY id HAVING count(*) > 1 ORDER BY id";
 
 model::Error not_read(const std::string& what) {
-  return {.what = "cannot parse the drill's ledger: " + what,
+  return {.what = "cannot parse the drill's test writes: " + what,
           .hint = "is the same version of pgmahout installed on every node?"};
 }
 

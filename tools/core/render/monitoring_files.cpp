@@ -113,8 +113,9 @@ TemplateData rows_of(const Words& words, const std::string& field) {
     row.set(field, quote_yaml(word));
     // With Alertmanager's default Slack message, users would have to click to see the alert.
     row.set("title", quote_yaml("{{ .Status }}: {{ .GroupLabels.cluster }}"));
-    row.set("text", quote_yaml("{{ range .Alerts }}{{ .Annotations.summary }}\n> "
-                               "{{ .Annotations.next }}\n{{ end }}"));
+    row.set("text",
+            quote_yaml("{{ range .Alerts }}{{ .Annotations.summary }}\n> "
+                       "{{ .Annotations.next }}\n{{ .Annotations.runbook_url }}\n{{ end }}"));
     rows.push_back(row);
   }
   return rows;

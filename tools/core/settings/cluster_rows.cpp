@@ -43,10 +43,9 @@ constexpr std::array kRows{
     Setting{.key = "pgmahout_network",
             .scope = Scope::cluster,
             .type = TextType{&form::kNodeNetworks, set_networks},
-            .doc = "The network of the nodes and the virtual address; without that address, there "
-                   "may be several, with commas between them. The access rules and the virtual "
-                   "address's prefix length are "
-                   "derived from it, so it is never guessed.",
+            .doc = "The network of the nodes and the virtual IP. Without a virtual IP, you may "
+                   "list several networks, separated by commas. The access rules and the virtual "
+                   "address's prefix length are derived from it, so it is never guessed.",
             .required = true},
     Setting{.key = "pgmahout_vip",
             .scope = Scope::cluster,
@@ -54,7 +53,7 @@ constexpr std::array kRows{
                              [](Target& t, std::string v) { t.cluster->vip = std::move(v); }},
             .default_text = "",
             .doc = "The virtual IP address that clients connect to: an unused address in "
-                   "pgmahout_network. Empty: clients use [another entrance](entrance.md), which "
+                   "pgmahout_network. Empty: clients use [another endpoint](entrance.md), which "
                    "needs HAProxy."},
     Setting{
         .key = "pgmahout_vip_interface",

@@ -14,7 +14,8 @@ constexpr std::array kEntranceRows{
             .default_text = "false",
             .doc = "Whether every node runs PgBouncer in front of its HAProxy. It pools "
                    "transactions, and holds clients back during planned changes. pgmahout init "
-                   "writes true; false is the default so that existing clusters open no new port."},
+                   "writes true, except on Debian 12; false is the default so that existing "
+                   "clusters open no new port."},
     Setting{.key = "pgmahout_pgbouncer_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,

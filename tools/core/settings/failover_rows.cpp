@@ -21,8 +21,8 @@ constexpr std::array kFailoverRows{
                                      static_cast<model::Synchronous>(v);
                                }},
             .default_text = "quorum",
-            .doc = "Which standbys must confirm a commit before the client gets its answer: none "
-                   "(off), any N (quorum), or the first N by node id (priority). N is "
+            .doc = "Which standbys must acknowledge a commit before the client gets its answer: "
+                   "none (off), any N (quorum), or the first N by node id (priority). N is "
                    "pgmahout_synchronous_confirmations. quorum is the default because commits then "
                    "survive the loss of the primary, and the slowest standby does not delay them."},
     Setting{.key = "pgmahout_synchronous_confirmations",
@@ -32,10 +32,10 @@ constexpr std::array kFailoverRows{
                                   t.cluster->replication.confirmations = static_cast<int>(v);
                                 }},
             .default_text = "1",
-            .doc = "How many standbys must confirm each commit. With each additional confirmation, "
-                   "a failover tolerates one more silent node, but commits tolerate one missing "
-                   "standby fewer. 1 is the default because three nodes then keep committing with "
-                   "one standby down."},
+            .doc = "How many standbys must acknowledge each commit. With each additional "
+                   "acknowledgement, a failover tolerates one more unreachable node, but one more "
+                   "standby must be up for commits to finish. 1 is the default because three nodes "
+                   "then keep committing with one standby down."},
     Setting{
         .key = "pgmahout_durability",
         .scope = Scope::cluster,
@@ -44,12 +44,11 @@ constexpr std::array kFailoverRows{
                              t.cluster->replication.durability = static_cast<model::Durability>(v);
                            }},
         .default_text = "required",
-        .doc =
-            "What a failover does if it cannot prove that every acknowledged commit is kept. "
-            "required: refuse, and retry when a missing node answers. preferred: promote, and "
-            "report what may be lost. The proof needs answers from all standbys except "
-            "pgmahout_synchronous_confirmations - 1: with three nodes and one confirmation, from "
-            "both. required is the default because an outage ends, but a lost commit is gone."},
+        .doc = "What a failover does if it cannot prove that every acknowledged commit is kept. "
+               "required: refuse, and retry when a missing node answers. preferred: promote, and "
+               "report what may be lost. The proof needs answers from all standbys except "
+               "pgmahout_synchronous_confirmations - 1: with three nodes and the default, from "
+               "both. required is the default because an outage ends, but a lost commit is gone."},
     Setting{.key = "pgmahout_standbys_lost",
             .scope = Scope::cluster,
             .type = ChoiceType{model::kNames<model::StandbysLost>,
@@ -58,9 +57,9 @@ constexpr std::array kFailoverRows{
                                      static_cast<model::StandbysLost>(v);
                                }},
             .default_text = "block",
-            .doc = "What the primary does when too few standbys are left to confirm commits. "
+            .doc = "What the primary does when too few standbys are left to acknowledge commits. "
                    "block: commits wait. degrade: it continues alone and reports that (needs "
-                   "pgmahout_durability: preferred). block is the default because unconfirmed "
+                   "pgmahout_durability: preferred). block is the default because unacknowledged "
                    "commits are lost with the primary."},
     Setting{.key = "pgmahout_restart",
             .scope = Scope::cluster,
@@ -114,16 +113,17 @@ constexpr std::array kFailoverRows{
         .doc =
             "Milliseconds within which a fenced server must have stopped: it gets an immediate "
             "shutdown and is then killed. 0: the profile's value, which matches its other timers."},
-    Setting{.key = "pgmahout_promotion_wait_ms",
-            .scope = Scope::cluster,
-            .type = IntegerType{0, kLongestWaitMs,
-                                [](Target& t, std::int64_t v) {
-                                  t.cluster->guard_timers.promotion_wait_ms = static_cast<int>(v);
-                                }},
-            .default_text = "0",
-            .doc = "Milliseconds from the last known contact with the old primary until a standby "
-                   "may be promoted, if the old primary may still be acknowledging commits. It "
-                   "must exceed the slowest fence by 500. 0: the profile's value, which does."},
+    Setting{
+        .key = "pgmahout_promotion_wait_ms",
+        .scope = Scope::cluster,
+        .type = IntegerType{0, kLongestWaitMs,
+                            [](Target& t, std::int64_t v) {
+                              t.cluster->guard_timers.promotion_wait_ms = static_cast<int>(v);
+                            }},
+        .default_text = "0",
+        .doc = "Milliseconds from the last known contact with the old primary until a standby may "
+               "be promoted, if the old primary may still be acknowledging commits. It must be 500 "
+               "ms longer than the slowest fence. 0: the profile's value, which meets this rule."},
     Setting{.key = "pgmahout_disk_timeout_ms",
             .scope = Scope::cluster,
             .type = IntegerType{0, kLongestWaitMs,
@@ -142,9 +142,9 @@ constexpr std::array kFailoverRows{
                                   t.cluster->guard_timers.brake_ms = static_cast<int>(v);
                                 }},
             .default_text = "0",
-            .doc = "Further milliseconds that a silent primary gets to answer, if the primary has "
-                   "changed twice within ten minutes. pgmahout init writes 10000; 0 is the default "
-                   "so that existing clusters keep their timers."},
+            .doc = "Extra milliseconds that an unreachable primary gets to answer, if the primary "
+                   "has changed twice within ten minutes. pgmahout init writes 10000; 0 is the "
+                   "default so that existing clusters keep their timers."},
     Setting{.key = "pgmahout_slowness",
             .scope = Scope::cluster,
             .type = IntegerType{1, 20,
@@ -152,11 +152,10 @@ constexpr std::array kFailoverRows{
                                   t.cluster->slowness = static_cast<int>(v);
                                 }},
             .default_text = "1",
-            .doc =
-                "For emulated machines, on which a login takes seconds. The clocks of pgmahout's "
-                "programs run so many times slower: every timeout and interval of theirs lasts "
-                "longer, also those of options, and the durations that they report are too short. "
-                "Pgpool-II's and PostgreSQL's timers stay.",
+            .doc = "For emulated machines, on which a login takes seconds. The clocks of "
+                   "pgmahout's programs run slower by this factor. All their timeouts and "
+                   "intervals last longer, including those given as options. The durations that "
+                   "they report are too short. Pgpool-II's and PostgreSQL's timers stay.",
             .only = model::Stack::pgpool},
 };
 

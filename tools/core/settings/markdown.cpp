@@ -73,24 +73,27 @@ std::string timer_table() {
        {"balanced", model::FailoverProfile::balanced},
        {"safe", model::FailoverProfile::safe}}};
   std::string text =
-      "\n## Timers of the failover profiles\n\n"
-      "All values are in seconds.\n\n"
+      "\n"
+      "## Timers of the failover profiles\n"
+      "\n"
+      "All values are in seconds.\n"
+      "\n"
       "- A hung primary counts as failed after the tolerated pause at the earliest.\n"
       "- A lost primary is voted out after the slowest detection at the latest. This must stay "
       "below the 15 seconds for which Pgpool-II counts a vote.\n"
-      "- Servers are checked every check period, and immediately once they have been silent for "
+      "- Servers are checked every check period, and immediately once they have not answered for "
       "\"checked after\".\n"
-      "- The watchdog moves the virtual address when the leader has been silent for the deadtime, "
+      "- The watchdog moves the virtual address when the leader has not answered for the deadtime, "
       "which is at least three times the interval.\n"
       "- An isolated primary has stopped after the slowest fence (deadtime + interval + fence "
       "after + stop bound).\n"
       "- The promotion wait is longer than the slowest fence. If a primary may acknowledge commits "
       "without standbys, a promotion waits that long unless the old primary is known to have "
-      "stopped. So two primaries never acknowledge commits at once.\n\n"
+      "stopped. So two primaries never acknowledge commits at once.\n"
+      "\n"
       "| profile | tolerated pause | slowest detection | check period | checked after | check "
-      "timeout | retries | "
-      "retry delay | watchdog interval | heartbeat | deadtime | fence after | stop bound | slowest "
-      "fence | promotion wait | disk timeout |\n"
+      "timeout | retries | retry delay | watchdog interval | heartbeat | deadtime | fence after | "
+      "stop bound | slowest fence | promotion wait | disk timeout |\n"
       "|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|\n";
   for (const auto& [name, profile] : kProfiles) {
     const Timers t = timers_of(profile);

@@ -116,13 +116,13 @@ constexpr std::array kNodeRows{
             .type = BooleanType{[](Target& t, bool v) { t.node->witness = v; }},
             .default_text = "false",
             .doc = "Makes this host the third voter beside two servers. It runs no PostgreSQL "
-                   "server. With the stack pgpool it also stores WAL and confirms commits. See "
+                   "server. With the stack pgpool it also stores WAL and acknowledges commits. See "
                    "docs/witness.md."},
     Setting{.key = "pgmahout_never_promote",
             .scope = Scope::node,
             .type = BooleanType{[](Target& t, bool v) { t.node->never_promote = v; }},
             .default_text = "false",
-            .doc = "No failover or switchover makes this node the primary. It then confirms no "
+            .doc = "No failover or switchover makes this node the primary. It then acknowledges no "
                    "commits either. See docs/tags.md."},
     Setting{.key = "pgmahout_no_reads",
             .scope = Scope::node,

@@ -163,10 +163,9 @@ constexpr std::array kPoolRows{
                                    words_between_commas(pgpool.is_for_nodes_only ? "" : networks);
                              }},
             .default_text = "",
-            .doc =
-                "Networks whose clients may use Pgpool-II's port. none: only the nodes; pgmahout "
-                "init writes that while the packages' Pgpool-II has a known security hole. "
-                "Empty: pgmahout_network, and whom pgmahout_pool_hba admits.",
+            .doc = "Networks whose clients may use Pgpool-II's port. none: only the nodes; "
+                   "pgmahout init writes that while the packages' Pgpool-II has a known security "
+                   "hole. Empty: pgmahout_network, and the clients that pgmahout_pool_hba admits.",
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pool_hba",
             .scope = Scope::cluster,

@@ -128,7 +128,7 @@ constexpr std::array kProxmoxRows{
                                   "downloads once to each node."),
     proxmox_text<&Proxmox::image_checksum>(
         "pgmahout_proxmox_image_checksum", kChecksum, "",
-        "The image's checksum. Without one, only the https certificate vouches for the image."),
+        "The image's checksum. Without one, only the https certificate protects the image."),
     proxmox_text<&Proxmox::image_storage>(
         "pgmahout_proxmox_image_storage", form::kClusterName, "local",
         "Storage for the image; its content must include Import."),

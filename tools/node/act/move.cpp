@@ -85,7 +85,7 @@ model::Result<std::string> await_replica(const Context& context) {
   };
   if (ports::wait_until(has_all, deadline, kReplicaPoll)) return ends.front();
   return std::unexpected(model::Error{
-      .what = "no replica has confirmed the last WAL: it is cut off, deleted or promoted",
+      .what = "no replica has acknowledged the last WAL: it is cut off, deleted or promoted",
       .node = context.self.name,
       .hint = "see its pods; if you have deleted it, pgmahout move --undo --replica-is-gone "
               "starts the nodes"});

@@ -16,7 +16,7 @@ constexpr const char* kPrimaryHeardNote = ".pgmahout-primary-heard";
 
 std::unexpected<model::Error> no_word(const Context& context, const std::string& why) {
   return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                      .what = "the witness vouches for nothing: " + why,
+                                      .what = "the witness may lack acknowledged commits: " + why,
                                       .node = context.self.name});
 }
 

@@ -157,7 +157,7 @@ model::Result<const Operation*> find_operation(const Request& request, Caller ca
   if (caller == Caller::node && found->caller == Caller::controller)
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
-                     .what = "a node's key may not order \"" + request.operation() + "\"",
+                     .what = "a node's key may not request \"" + request.operation() + "\"",
                      .hint = "run the command on the controller, with -i and the inventory"});
   if (auto checked = request.allow_only(found->fields); !checked)
     return std::unexpected(checked.error());

@@ -117,11 +117,11 @@ model::LossVerdict judge_by_confirmations(const ElectionQuestion& question, int 
             "a primary that lost its standbys goes on alone (standbys_lost is degrade)"};
   const int others = question.frozen.confirmers_beside(question.lost_id);
   const std::string count = std::to_string(answered) + " of " + std::to_string(others) +
-                            " standbys answered and each commit was confirmed by " +
+                            " standbys answered and each commit was acknowledged by " +
                             std::to_string(replication.confirmations);
   if (answered + replication.confirmations > others)
     return {model::Loss::none, count + ": one that answered has every commit"};
-  return {model::Loss::unknown, count + ": the silent standbys may have more"};
+  return {model::Loss::unknown, count + ": the unreachable standbys may have more"};
 }
 
 Election choose_among(Standbys standbys, int answered, const ElectionQuestion& question,
@@ -202,11 +202,11 @@ model::LossVerdict judge_loss(const ElectionQuestion& question, const model::Wal
                               int answered) {
   const auto& end = question.old_primary_end;
   if (end && reaches(best, *end))
-    return {model::Loss::none, "the old primary was stopped in order at " + to_string(end->lsn) +
+    return {model::Loss::none, "the old primary was shut down cleanly at " + to_string(end->lsn) +
                                    ", and the new one has come as far"};
   auto verdict = judge_by_confirmations(question, answered);
   if (!end || (end->timeline == best.timeline && verdict.loss == model::Loss::none)) return verdict;
-  return {model::Loss::certain, "the old primary was stopped in order at " + to_string(end->lsn) +
+  return {model::Loss::certain, "the old primary was shut down cleanly at " + to_string(end->lsn) +
                                     ", and the new one has only come to " + to_string(best.lsn)};
 }
 
@@ -230,11 +230,12 @@ Election elect(const ElectionQuestion& question) {
                                  " do not descend from one another: two were promoted at once");
   if (const auto* writer = writer_beside(question.frozen, question.lost_id))
     return without_promotion(
-        election, timeline_of(*writer) + " accepts writes and lacks what standbys have confirmed");
+        election,
+        timeline_of(*writer) + " accepts writes and lacks what standbys have acknowledged");
   if (lacks_what_was_confirmed(newest, question.frozen, question.replication))
-    return without_promotion(election, timeline_of(newest) +
-                                           " lacks what standbys of another have confirmed: it was "
-                                           "promoted by hand");
+    return without_promotion(
+        election, timeline_of(newest) +
+                      " lacks what standbys of another have acknowledged: it was promoted by hand");
   standbys = take_out_fed(std::move(standbys), election.excluded);
   const auto answered = static_cast<int>(standbys.size());
   standbys = take_out_diverged(std::move(standbys), newest, election.excluded);

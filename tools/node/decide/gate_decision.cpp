@@ -50,8 +50,9 @@ class Gate {
     if (auto reason = may_be_replaced(); !reason.empty())
       return {GateAction::wait, std::move(reason)};
     if (lacks_what_was_confirmed(self_, peers_, replication_))
-      return {GateAction::fence,
-              "it was promoted by hand, and lacks commits that another node's standbys confirmed"};
+      return {
+          GateAction::fence,
+          "it was promoted by hand, and lacks commits that another node's standbys acknowledged"};
     if (enough_answer()) return {GateAction::open, "no other node knows of a newer primary"};
     return {GateAction::wait,
             std::to_string(answers()) + " of " + std::to_string(peers_.nodes.size()) +
@@ -132,10 +133,11 @@ class Gate {
     for (const auto& peer : peers_.nodes) {
       if (!peer.server) continue;
       if (peer.server->promoting || (peer.server->frozen && peer.server->in_turn))
-        return peer.name + " is frozen: a failover is at work";
+        return peer.name + " has stopped WAL receipt: a failover is at work";
       if (peer.server->frozen && answers() < others())
         return peer.name +
-               " is frozen, and not every node answers: a failover may have promoted another";
+               " has stopped WAL receipt, and not every node answers: a failover may have promoted "
+               "another";
     }
     for (const auto& peer : peers_.nodes)
       for (const auto& silent : peers_.nodes)

@@ -46,7 +46,7 @@ std::string failover_against(const std::string& primary, const model::Observatio
   for (const auto& node : seen.nodes)
     if (node.is_standby() && node.server->frozen && node.server->in_turn &&
         is_its_standby(*node.server))
-      return "a failover has frozen its standby " + node.name;
+      return "a failover has stopped WAL receipt on its standby " + node.name;
   return "";
 }
 

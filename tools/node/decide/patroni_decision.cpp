@@ -129,7 +129,8 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
   for (const auto& node : nodes)
     if (stays_ahead(question, node, self))
       return {Promotion::give_way, {model::Loss::unknown, node.name + " has more WAL"}, node.name};
-  if (!stands_still) return unproven(Promotion::wait, self.name + " is not frozen yet");
+  if (!stands_still)
+    return unproven(Promotion::wait, self.name + " has not stopped WAL receipt yet");
   // Where a proof may still come, it gets the time to.
   const bool harmless = question.waited || (question.all_known && !question.voters);
   const bool opens = question.may_lose && harmless && !question.before.nodes.empty();

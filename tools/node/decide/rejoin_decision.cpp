@@ -167,7 +167,7 @@ Decision about_writable(const RejoinFacts& facts) {
 Decision about_running(const RejoinFacts& facts) {
   if (facts.server->promoting)
     return refuse("it has been told to promote itself",
-                  "find out who ordered that, and wait until it is done");
+                  "find out who requested that, and wait until it is done");
   if (streams_from_it(facts))
     return decision(RejoinAction::nothing, "it streams from " + facts.primary_name);
   if (may_hide_diverged_wal(facts))
@@ -194,7 +194,7 @@ Decision about_stopped(const RejoinFacts& facts) {
   if (facts.control->shut_down && ends_at_the_fork(facts))
     return follow(
         facts, RejoinAction::start,
-        "it was stopped in order at " + where(position_of(facts)) + ", where the primary went on");
+        "it was shut down cleanly at " + where(position_of(facts)) + ", where the primary went on");
   return about_diverged(facts);
 }
 

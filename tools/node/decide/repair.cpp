@@ -43,7 +43,7 @@ RepairDecision rejoin(const model::NodeState& primary, const RepairQuestion& que
     return because_of(primary, question, RepairAction::rejoin, why);
   return {RepairAction::nothing,
           why + "; " + primary.name + " was promoted by hand: waiting for " + question.unheard +
-              ", which may have confirmed commits that the primary lacks",
+              ", which may have acknowledged commits that the primary lacks",
           primary.id};
 }
 
@@ -58,7 +58,7 @@ RepairDecision decide_running(const model::ServerState& self, const model::NodeS
   if (self.receiving && self.sender == primary.name)
     return {RepairAction::follow, "it streams from " + primary.name, primary.id};
   if (self.in_turn && self.frozen)
-    return {RepairAction::nothing, "it is frozen: a failover is at work", primary.id};
+    return {RepairAction::nothing, "it has stopped WAL receipt: a failover is at work", primary.id};
   if (question.not_streaming_ms < kReconnectGraceMs)
     return {RepairAction::nothing, "it may find " + primary.name + " by itself", primary.id};
   return rejoin(primary, question, "it does not stream");
@@ -97,7 +97,7 @@ RepairDecision decide_leaderless(const model::NodeState& self, const RepairQuest
   // While this node accepts writes, the rightful primary's gate stays shut.
   if (self.accepts_writes() && lacks_what_was_confirmed(self, question.seen, question.replication))
     return {RepairAction::fence,
-            "it was promoted by hand, and lacks what standbys have confirmed: their primary is "
+            "it was promoted by hand, and lacks what standbys have acknowledged: their primary is "
             "waited for",
             -1};
   // If no other server is left, its data may be all that a person has.

@@ -28,7 +28,7 @@ struct LedgerKeeper {
   void poll() const {
     if (!context.server.postmaster()) return;
     if (const auto done = act::write_ledger(context); !done)
-      context.log.warn("cannot write a ledger row: {}", to_string(done.error()));
+      context.log.warn("cannot write to the heartbeat table: {}", to_string(done.error()));
   }
 };
 

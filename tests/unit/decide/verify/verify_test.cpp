@@ -117,7 +117,7 @@ TEST_CASE("no primary is not known while a node is silent") {
   CHECK(test::check(world, "vip.holder").verdict == model::Verdict::no_answer);
 }
 
-TEST_CASE("a silent node counts as no answer, not as a failure, and has its own exit code") {
+TEST_CASE("an unreachable node counts as no answer, not as a failure, and has its own exit code") {
   World world;
   world.silence(2);
   const auto verification = world.verify();
@@ -127,7 +127,7 @@ TEST_CASE("a silent node counts as no answer, not as a failure, and has its own 
   CHECK(to_int(exit_code(verification)) == 7);
 }
 
-TEST_CASE("a failure weighs more than a silent node") {
+TEST_CASE("a failure weighs more than an unreachable node") {
   World world;
   world.silence(2);
   world.node(0).files[0].mode = "0644";

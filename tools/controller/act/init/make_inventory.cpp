@@ -69,8 +69,9 @@ model::Errors read_back(const MakeInventory& request, const fs::path& written,
   if (!loaded)
     for (const auto& error : loaded.error()) errors.push_back(inventory::with_option_names(error));
   else
-    for (const auto& warning : loaded->warnings)
-      made.warnings.push_back(in_place(warning, written, request.directory));
+    for (const auto* lines : {&loaded->warnings, &loaded->notes})
+      for (const auto& line : *lines)
+        made.warnings.push_back(in_place(line, written, request.directory));
   return errors;
 }
 

@@ -28,7 +28,7 @@ std::unexpected<model::Error> cannot_place(const std::string& what, const fs::pa
                                            int reason) {
   return no_place(ErrorKind::failed,
                   fmt::format("cannot {} {}: {}", what, path.string(), std::strerror(reason)),
-                  reason == ENOSPC ? "make room and run it again" : "");
+                  reason == ENOSPC ? "free some disk space and run it again" : "");
 }
 
 // A temporary directory that only its owner can enter. It hides secrets while they are written, so

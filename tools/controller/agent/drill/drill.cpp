@@ -88,7 +88,7 @@ class Drill {
     made_ledger_ = false;
     return std::unexpected(
         model::Error{.kind = model::ErrorKind::refused,
-                     .what = "another drill of this cluster is running: its ledger is growing",
+                     .what = "another drill of this cluster is running: its test writes go on",
                      .hint = "wait until it has finished"});
   }
 

@@ -12,7 +12,7 @@ namespace pgmahout::agent {
 
 ports::SqlTarget client_target(const model::Cluster& cluster) {
   const bool has_vip = !cluster.vip.empty();
-  return {.node = has_vip ? "the virtual IP" : "the entrance",
+  return {.node = has_vip ? "the virtual IP" : "the client endpoint",
           .host = fmt::format("{}", fmt::join(model::entrance_hosts(cluster), ",")),
           .port = has_vip ? model::traits_of(cluster).client_port : cluster.proxy.write_port,
           .user = cluster.postgresql.superuser,

@@ -92,7 +92,7 @@ class Round {
     if (const auto unseen = observer.unseen()) return std::unexpected(*unseen);
     return std::unexpected(model::Error{
         .kind = model::ErrorKind::refused,
-        .what = "writes through the entrance do not flow, so nothing was broken",
+        .what = "writes through the client endpoint do not flow, so nothing was broken",
         .hint = "this machine must reach it as a client does, and be let in as the superuser: by "
                 "pgmahout_pool_hba at Pgpool-II, by pgmahout_superuser_from_network at HAProxy"});
   }
@@ -117,7 +117,7 @@ class Round {
     });
     // The command may have run although its answer was lost. The samples will show.
     if (!broken && broken.error().kind == model::ErrorKind::no_answer && record_.broke_ms > 0) {
-      remarks_.push_back("the order to break it got no answer: " + broken.error().what);
+      remarks_.push_back("the request to break it got no answer: " + broken.error().what);
       return {};
     }
     return broken;

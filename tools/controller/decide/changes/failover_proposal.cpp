@@ -39,7 +39,7 @@ Precondition candidate_answers(const FailoverRequest& request, const Evidence& e
 Precondition loss_is_excluded(const model::Replication& replication, const Evidence& evidence,
                               const model::Node* lost) {
   const char* unproven =
-      "too few standbys answer: a silent one may have confirmed commits that no other has";
+      "too few standbys answer: an unreachable one may have acknowledged commits that no other has";
   const int lost_id = lost == nullptr ? -1 : lost->id;
   return holds_unless("failover.proof",
                       too_few_standbys(evidence.seen, lost_id, replication) ? unproven : "");

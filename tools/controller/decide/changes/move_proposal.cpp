@@ -87,7 +87,7 @@ model::Proposal propose_undoing_move(const Evidence& evidence, bool replica_is_g
     proposal.preconditions.push_back(one_primary(evidence));
   if (stopped != nullptr) {
     proposal.to = stopped->name;
-    proposal.steps = {replica_is_gone ? "take your word that the replica will never accept writes"
+    proposal.steps = {replica_is_gone ? "rely on you that the replica will never accept writes"
                                       : "see that the replica still follows " + stopped->name,
                       "start the primary again: " + stopped->name};
   }

@@ -66,7 +66,7 @@ std::vector<std::string> steps_of(const Evidence& evidence, const model::Node& n
                                       ? "; " + evidence.primary->name + " keeps serving meanwhile"
                                       : "; no node serves")};
   if (serves_on && !commits_go_on_without(evidence, node).holds)
-    steps.push_back("commits wait from then on: too few other standbys confirm them");
+    steps.push_back("commits wait from then on: too few other standbys acknowledge them");
   steps.emplace_back("show the last restored commit, and ask again");
   if (!others.empty()) steps.push_back("stop " + listed(others) + ", and promote " + node.name);
   steps.emplace_back(kGiveUp);

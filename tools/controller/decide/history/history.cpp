@@ -262,7 +262,7 @@ class Merge {
     if (wal.acknowledged == 0) return;
     change.loss = model::Loss::certain;
     change.proof = fmt::format(
-        "corrected: {} came back with {} commits that standbys had confirmed, and that {} lacks",
+        "corrected: {} came back with {} commits that standbys had acknowledged, and that {} lacks",
         wal.place.node, wal.acknowledged, change.to.empty() ? "its successor" : change.to);
   }
 

@@ -200,8 +200,8 @@ constexpr auto kPackageChecks = std::to_array<PreflightRule>({
      "(pgmahout init --pg-version), or check that the machine can reach its package sources",
      judge_package_source},
     {"packages.tested", "the system, the source and the versions were tested together",
-     "it may well work: rehearse with pgmahout drill before you rely on it; "
-     "docs/getting-started.md lists the tested platforms",
+     "it may well work: try pgmahout drill before you rely on it; docs/platforms.md lists "
+     "the tested platforms",
      judge_tested},
     {"packages.holes", "PostgreSQL and Pgpool-II have no known security hole",
      "install the fixed release, or the distribution's fixed package, one node at a time",

@@ -122,7 +122,7 @@ constexpr auto kFailoverChecks = std::to_array<Rule>({
      "a failover may lose their last commits; if that is not meant: ALTER ROLE or ALTER DATABASE "
      "... RESET synchronous_commit",
      judge_unconfirmed, InDiagnose::covered},
-    {"failover.witness", "a witness vouches for the WAL that it has confirmed",
+    {"failover.witness", "a witness has every commit that it has acknowledged",
      "pgmahout status says why it does not", judge_witness, InDiagnose::covered,
      model::Stack::pgpool},
     {"failover.timers", "a primary that is cut off stops before a standby is promoted",

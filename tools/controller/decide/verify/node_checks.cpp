@@ -375,7 +375,7 @@ constexpr auto kNodeChecks = std::to_array<Rule>({
      InDiagnose::covered},
     {"node.services", "the cluster's services are active and enabled",
      "systemctl enable --now the named service on that node", judge_services, InDiagnose::covered},
-    {"node.gate", "PostgreSQL's unit asks the gate before it starts the server", kRunSite,
+    {"node.gate", "PostgreSQL's unit asks the start gate before it starts the server", kRunSite,
      judge_gate},
     {"node.state", "the state directory exists, and only postgres can access it", kRunSite,
      judge_state_directory, InDiagnose::covered},

@@ -277,7 +277,7 @@ constexpr auto kPostgresqlChecks = std::to_array<Rule>({
     {"postgresql.synchronous", "synchronous_standby_names matches the inventory",
      "look at postgresql.streaming first, then at the journal of pgmahout-heal on the primary",
      judge_synchronous, InDiagnose::covered},
-    {"postgresql.write", "a write through the entrance reaches every standby",
+    {"postgresql.write", "a write through the client endpoint reaches every standby",
      "look at postgresql.streaming and vip.holder first", judge_write, InDiagnose::covered},
 });
 

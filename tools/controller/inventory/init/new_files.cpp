@@ -78,7 +78,7 @@ std::string entrance_text(const model::NewInventory& inventory) {
       "---\n"
       "# The networks of the nodes; the access rules are derived from them.\n"
       "pgmahout_network: {}\n"
-      "# Every node is an entrance. Clients list them, or use one address: that of\n"
+      "# Every node takes clients. They list them, or use one address: that of\n"
       "# your load balancer, or one that your executable moves between the nodes.\n"
       "{}{}",
       yaml_text(inventory.network),
@@ -145,7 +145,7 @@ std::string failover_text(const model::NewInventory& inventory) {
       "---\n"
       "# The cluster's name in messages.\n"
       "pgmahout_cluster_name: {}\n"
-      "# How soon a silent node counts as failed. fast: after 3 s; balanced: 9 s;\n"
+      "# How soon an unreachable node counts as failed. fast: after 3 s; balanced: 9 s;\n"
       "# safe: tolerates live migrations and snapshots.\n"
       "pgmahout_failover_profile: {}\n"
       "# After two changes of primary within ten minutes, wait this much longer.\n"
@@ -160,9 +160,10 @@ std::string failover_text(const model::NewInventory& inventory) {
       "# There are no backups until you name a repository outside the nodes and put\n"
       "# its keys into the vault.\n"
       "# pgmahout_backup_target: https://s3.example.com/bucket\n"
-      "# Which standby must confirm a commit. quorum: any; priority: the first;\n"
+      "# Which standby must acknowledge a commit. quorum: any; priority: the first;\n"
       "# off: none, so a failover may lose commits.\n"
-      "pgmahout_synchronous: {}\n{}",
+      "pgmahout_synchronous: {}\n"
+      "{}",
       yaml_text(inventory.cluster_name), inventory.profile, yaml_text(inventory.synchronous),
       inventory.synchronous == "off" ? kDurabilityText : "");
 }

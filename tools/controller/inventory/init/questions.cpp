@@ -218,7 +218,7 @@ constexpr std::array kQuestions{
              [](const InitInput& input) { return combination_for(input).postgresql; },
              objection_to_version},
     Question{"--profile", "pgmahout_failover_profile",
-             "How soon a silent node counts as failed: fast, balanced or safe", "fast",
+             "How soon an unreachable node counts as failed: fast, balanced or safe", "fast",
              &InitInput::profile, usual_profile, objection_to_profile},
     Question{"--synchronous", "pgmahout_synchronous", "", "quorum", &InitInput::synchronous,
              [](const InitInput&) { return default_of_table("pgmahout_synchronous"); },

@@ -105,7 +105,7 @@ void networks_fit(const RuleContext& context) {
     context.refuse("has both IPv4 and IPv6", "give all nodes addresses of one kind");
   if (!cluster.vip.empty())
     context.refuse("a virtual IP cannot move between networks",
-                   "remove pgmahout_vip, and choose another entrance (docs/entrance.md)");
+                   "remove pgmahout_vip, and choose another client endpoint (docs/entrance.md)");
   if (cluster.proxmox.wanted())
     context.refuse("pgmahout makes VMs in one network only",
                    "make the VMs yourself, and remove the settings of Proxmox");
@@ -116,11 +116,12 @@ void one_entrance(const RuleContext& context) {
   const auto& entrance = cluster.entrance;
   if (cluster.vip.empty() && !cluster.proxy.wanted)
     context.refuse(
-        "is not set, and without HAProxy clients have no other entrance",
+        "is not set, and without HAProxy clients have no other endpoint",
         "set it to an unused address in pgmahout_network, or set pgmahout_haproxy to true");
   if (!cluster.vip.empty() && !(entrance.address.empty() && entrance.hook.empty()))
-    context.refuse("cannot be combined with pgmahout_entry_address or pgmahout_entry_hook",
-                   "keep one entrance; pgmahout_tls_names adds further names to the certificates");
+    context.refuse(
+        "cannot be combined with pgmahout_entry_address or pgmahout_entry_hook",
+        "keep one client endpoint; pgmahout_tls_names adds further names to the certificates");
   if (cluster.vip.empty() && !entrance.hook.empty() && entrance.address.empty()) {
     RuleContext about = context;
     about.key = "pgmahout_entry_hook";
@@ -183,7 +184,7 @@ constexpr std::array<Rule, 9> kNetworkRules{{
      "Several networks are of one address family, and have neither a virtual address nor VMs of "
      "pgmahout.",
      kNetworks, networks_fit},
-    {"one-entrance", "Clients have one entrance. Any other than a virtual address needs HAProxy.",
+    {"one-entrance", "Clients have one endpoint. Any other than a virtual address needs HAProxy.",
      kEntrance, one_entrance},
     {"pooler-can-serve",
      "PgBouncer has HAProxy behind it, and an address that stays during a switchover.", kPooler,

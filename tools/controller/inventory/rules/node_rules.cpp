@@ -65,11 +65,11 @@ void node_count(const RuleContext& context) {
                                kFewestNodes, kMostNodes),
                    "a cluster needs a standby, and more than 15 watchdogs are not supported");
   else if (count == 2)
-    context.warn(
+    context.note(
         "with two nodes, the survivor of a failure has no majority and cannot fail over: automatic "
         "failover needs a third node");
   else if (count % 2 == 0)
-    context.warn(
+    context.note(
         fmt::format("{} nodes survive no more failures than {}: the watchdog needs a "
                     "majority, so an odd number is better",
                     count, count - 1));

@@ -70,7 +70,7 @@ void vms_have_a_source(const RuleContext& context) {
   if (proxmox.image.empty())
     context.refuse("the VMs need a cloud image", "set it, or pgmahout_proxmox_template");
   if (proxmox.image.starts_with("http://") && proxmox.image_checksum.empty())
-    context.refuse("nothing vouches for an image that comes by http",
+    context.refuse("nothing verifies an image that comes by http",
                    "set pgmahout_proxmox_image_checksum, or use https");
 }
 

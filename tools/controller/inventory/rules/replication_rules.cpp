@@ -47,7 +47,7 @@ void enough_confirmers(const RuleContext& context) {
   // The rules node-count and successor-exists report a single node.
   if (replication.synchronous == Synchronous::off || others < 1) return;
   if (replication.confirmations > others)
-    context.refuse(fmt::format("{} other nodes cannot confirm a commit: there are {}",
+    context.refuse(fmt::format("{} other nodes cannot acknowledge a commit: there are {}",
                                replication.confirmations, others),
                    fmt::format("lower it to {} or less, or add nodes", others));
 }
@@ -123,7 +123,7 @@ constexpr std::array<Rule, 5> kReplicationRules{{
      kAlone, nothing_acknowledged_alone},
     {"confirmed-is-on-disk",
      "With pgmahout_durability: required, no PostgreSQL parameter acknowledges a commit before it "
-     "is on disk on the confirming nodes.",
+     "is on disk on the synchronous standbys.",
      kPromise, promise_is_kept},
     {"slots-can-be-copied",
      "With pgmahout_logical_slots, no PostgreSQL parameter keeps the standbys from copying the "

@@ -54,7 +54,7 @@ void successor_exists(const RuleContext& context) {
            std::ranges::count_if(cluster.nodes,
                                  [&](const auto& node) { return cluster.confirms(node); }) == 2)
     context.warn(
-        "one standby alone can confirm commits: they wait while either of the two is down; see "
+        "one standby alone can acknowledge commits: they wait while either of the two is down; see "
         "docs/witness.md");
 }
 
@@ -74,12 +74,12 @@ void witness_can_vouch(const RuleContext& context) {
                    fmt::format("{} nodes may become primary, and a witness serves two", count),
                    "let the witness itself become the third server: docs/witness.md");
   if (!cluster.replication.is_strict() || cluster.replication.confirmations != 1)
-    context.refuse(*witness, "a witness needs every commit confirmed by exactly one other node",
+    context.refuse(*witness, "a witness needs every commit acknowledged by exactly one other node",
                    "remove pgmahout_synchronous: off, pgmahout_durability, pgmahout_standbys_lost "
                    "and pgmahout_synchronous_confirmations");
   for (const auto& [name, value] : model::with_lower_case_names(cluster.postgresql.settings))
     if (name == "synchronous_commit" && model::lower_case(value) == "remote_apply")
-      context.refuse(*witness, "a witness applies no WAL, so it cannot confirm remote_apply",
+      context.refuse(*witness, "a witness applies no WAL, so it cannot acknowledge remote_apply",
                      "remove synchronous_commit from pgmahout_postgresql_settings");
 }
 
@@ -106,7 +106,7 @@ constexpr auto kTagRules = std::to_array<Rule>({
     {"one-witness", "There is one witness at most, and it has no tags.", kWitness,
      one_plain_witness},
     {"successor-exists",
-     "Two nodes at least may become primary. A warning says if no third confirms commits.",
+     "Two nodes at least may become primary. A warning says if no third acknowledges commits.",
      kSuccessor, successor_exists},
     {"first-primary-may-lead", "The initial primary is a node that may become primary.",
      kFirstLeader, first_primary_may_lead},

@@ -20,7 +20,7 @@ constexpr model::Version k42{4, 2, 0};
 // "4.6" names only the branch; the repository decides the release.
 void heartbeat_works(const RuleContext& context) {
   if (model::hears_no_heartbeat(context.cluster().pgpool.version))
-    context.warn(
+    context.note(
         "Pgpool-II 4.6.0 to 4.6.2 (Debian 13 has 4.6.1) receive no heartbeats, so only "
         "pgmahout-guard notices a lost host; with 4.6.3 or later both do");
 }
@@ -41,7 +41,7 @@ void ipv6_works(const RuleContext& context) {
 
 void maintained(const RuleContext& context) {
   if (context.cluster().pgpool.version < k42)
-    context.warn(
+    context.note(
         "Pgpool-II 4.1 is no longer maintained: two leaders after a lost beacon is one of "
         "the bugs that were never fixed in it");
 }

@@ -62,7 +62,7 @@ model::Result<model::StoredBackup> choose_backup(const model::StoredBackups& the
   if (there.empty()) return refuse("there is no backup yet", "make one: pgmahout backup");
   if (usable.empty())
     return refuse("no backup leads to timeline " + std::to_string(history.timeline.number) +
-                      ": all that are left were made after the cluster had gone another way",
+                      ": all that are left were made after the cluster had left that timeline",
                   "pgmahout backup list shows them; pgmahout backup makes one of the present data");
   const auto found =
       std::find_if(usable.rbegin(), usable.rend(),

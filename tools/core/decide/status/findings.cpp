@@ -247,7 +247,7 @@ std::string not_streaming_reason(const Evidence& evidence, const model::Node& no
   const std::string& follows = evidence.server(node)->state.follows;
   switch (why_not_streaming(evidence, node)) {
     case NotStreaming::frozen:
-      return "it is frozen, as during a failover while the standbys are compared";
+      return "its WAL receipt is stopped, as during a failover while the standbys are compared";
     case NotStreaming::diverged:
       return "it has WAL that " + primary + " lacks, so it must be rewound";
     case NotStreaming::follows_other:
@@ -313,11 +313,11 @@ void add_confirmations(const Evidence& evidence, const model::ServerReport& prim
   const auto confirming = std::ranges::count_if(primary.standbys, confirms_commits);
   if (primary.synchronous_names.empty())
     findings.add("synchronous.off", evidence.primary->name,
-                 "no standby confirms its commits: a failover may lose some");
+                 "no standby acknowledges its commits: a failover may lose some");
   else if (confirming < wanted.confirmations)
     findings.add("synchronous.blocked", evidence.primary->name,
                  "commits wait: " + std::to_string(confirming) + " of " +
-                     std::to_string(wanted.confirmations) + " required standbys confirm them");
+                     std::to_string(wanted.confirmations) + " required standbys acknowledge them");
 }
 
 // Every node has the record, so it is named once.
@@ -357,7 +357,7 @@ void find_in_logical_slots(const Evidence& evidence, Findings& findings) {
       if (slot.logical && slot.confirms)
         findings.add("logical.confirms", node.name,
                      "the client of the logical slot " + slot.name +
-                         " has a node's name, and confirms commits in its place");
+                         " has a node's name, and acknowledges commits in its place");
   }
 }
 
@@ -800,9 +800,9 @@ void add_foreign_timeline(const Evidence& evidence, Findings& findings) {
 }
 
 std::string outlook_of_waiting_wal(const BackupNote& note) {
-  if (note.dropped) return "; the node has no room left for it, and deletes the oldest";
+  if (note.dropped) return "; the node has no disk space left for it, and deletes the oldest";
   if (note.room_ends.empty()) return "";
-  return "; the node has room for it until about " + note.room_ends;
+  return "; the node has disk space for it until about " + note.room_ends;
 }
 
 void add_backup_note(const model::Node& node, const BackupNote& note, Findings& findings) {

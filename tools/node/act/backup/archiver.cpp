@@ -217,7 +217,8 @@ void Archiver::log_dropped() {
   const fs::path file = fs::path(waiting_directory(context_)) / kDroppedWal;
   std::error_code failure;
   if (!fs::exists(file, failure)) return;
-  context_.log.error("the backups lack WAL that this node had no room to keep: a backup is due");
+  context_.log.error(
+      "the backups lack WAL that this node had no disk space to keep: a backup is due");
   if (survey_own(context_, backups_)) fs::remove(file, failure);
 }
 

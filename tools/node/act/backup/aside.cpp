@@ -57,7 +57,7 @@ model::Result<void> check_room(const Context& context, const fs::path& directory
               fmt::format("{} MiB are needed in {}, and {} are free", needed >> 20U,
                           directory.parent_path().string(), space.available >> 20U),
               directory == scratch_directory(context)
-                  ? "make room there, or set pgmahout_backup_test_directory"
+                  ? "free disk space there, or set pgmahout_backup_test_directory"
                   : "name a directory on another disk"));
 }
 

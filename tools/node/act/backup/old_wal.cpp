@@ -66,7 +66,7 @@ model::Result<void> OldWal::fetch_all(const std::vector<std::string>& names) {
   if (bytes > most_ || bytes + kStaysFree > room)
     return std::unexpected(model::Error{
         .what = fmt::format("{} MiB of WAL are needed, more than {}", bytes >> 20U,
-                            bytes > most_ ? "a copy of all data" : "the disk has room for"),
+                            bytes > most_ ? "a copy of all data" : "the disk has space for"),
         .node = context_.self.name});
   most_ -= bytes;
   const auto at_a_time = static_cast<std::size_t>(

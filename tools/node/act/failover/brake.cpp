@@ -79,7 +79,7 @@ model::Result<void> wait_for_brake(const Context& context, const model::Node& lo
   if (!seen.at(lost.id).accepts_writes()) return {};
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::refused,
-      .what = "nobody is promoted: " + lost.name + " answered while the brake held",
+      .what = "nobody is promoted: " + lost.name + " answered within the failover delay",
       .hint = "find out why the primaries pause, or choose a slower pgmahout_failover_profile"});
 }
 

@@ -127,7 +127,7 @@ model::NodeState FailoverRun::with_former_primary(model::NodeState state) const 
 model::NodeState FailoverRun::observe_witness(const model::Node& witness) const {
   if (!secured_) return seen_.at(witness.id);
   model::Result<model::ServerState> answer =
-      std::unexpected(model::Error{.what = "it is not frozen", .node = witness.name});
+      std::unexpected(model::Error{.what = "its WAL receipt is not stopped", .node = witness.name});
   if (const auto frozen = standbys_.frozen_witness()) answer = *frozen;
   return with_former_primary(observe::node_state(context_.cluster, witness, answer));
 }
@@ -324,7 +324,7 @@ model::Result<void> FailoverRun::catch_up() {
   const auto done = carry_out(plan::catch_up(winner_));
   if (done) return {};
   if (context_.cluster.replication.durability == model::Durability::required)
-    return refuse(node(winner_).name + " lacks WAL that the witness has confirmed, and cannot " +
+    return refuse(node(winner_).name + " lacks WAL that the witness has acknowledged, and cannot " +
                   "catch up: " + done.error().what);
   standbys_.drop(context_.cluster.witness()->id);
   return {};

@@ -25,7 +25,7 @@ struct FailoverRecord {
 
 /// FailoverRecord::why for a switchover away from that node.
 [[nodiscard]] inline std::string ordered_change(const std::string& from) {
-  return "a change was ordered while " + from + " accepted writes";
+  return "a change was requested while " + from + " accepted writes";
 }
 
 /// The journal entry, without unknown fields. "gap_ms" runs from the last message of the old

@@ -79,7 +79,7 @@ model::Result<void> OldPrimary::fence(const Circumstances& now) {
       decide::is_powerless(now.frozen_standbys, context_.cluster.confirmers_beside(lost_id_),
                            context_.cluster.replication);
   if (is_powerless && is_host_gone()) {
-    context_.log.info("node={} is out of reach, and no commit of it is confirmed", lost().name);
+    context_.log.info("node={} is out of reach, and no commit of it is acknowledged", lost().name);
     return {};
   }
   const nlohmann::json request{{"operation", "fence"},
@@ -102,7 +102,8 @@ model::Result<void> OldPrimary::fence(const Circumstances& now) {
   if (answers && fence_without_ssh(request)) return {};
   if (answers) return std::unexpected(still_writes(answer.error()));
   if (is_powerless) {
-    context_.log.info("node={} may live, but no commit of it is confirmed any more", lost().name);
+    context_.log.info("node={} may live, but no commit of it is acknowledged any more",
+                      lost().name);
     return {};
   }
   if (stays_down()) return {};

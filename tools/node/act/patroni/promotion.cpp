@@ -163,7 +163,9 @@ class PromotionGate {
     const auto deadline = context_.deadline.within(kRoundTimeout);
     const auto session = context_.sql.connect(local_superuser(context_), deadline);
     const auto done = session ? freeze(**session, "", deadline) : std::unexpected(session.error());
-    if (!done) context_.log.warn("{} is not frozen yet: {}", context_.self.name, done.error().what);
+    if (!done)
+      context_.log.warn("{} has not stopped WAL receipt yet: {}", context_.self.name,
+                        done.error().what);
   }
 
   // Only once, because Patroni may not let the other one lead.

@@ -238,8 +238,8 @@ model::Result<void> check_room(const fs::path& place, const std::vector<fs::path
   if (failure || space.available >= needed) return {};
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::failed,
-      .what = fmt::format("no room to keep the WAL that the primary does not have: it takes {} MiB "
-                          "in {}, and {} MiB are free",
+      .what = fmt::format("no disk space to keep the WAL that the primary does not have: it takes "
+                          "{} MiB in {}, and {} MiB are free",
                           needed >> 20U, place.string(), space.available >> 20U),
       .hint = "nothing was changed; free some space there (WAL saved by earlier rejoins may be "
               "moved away), and run it again"});

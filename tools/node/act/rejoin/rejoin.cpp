@@ -334,7 +334,7 @@ model::Result<void> Run::clone_node(const decide::RejoinFacts& facts) {
         .kind = model::ErrorKind::refused,
         .what = "it was copied twice and has not streamed since, so it is not copied again: " +
                 outcome_.reason,
-        .hint = "make room on its disk for the WAL, or raise pgmahout_max_slot_wal_keep_size; "
+        .hint = "free space on its disk for the WAL, or raise pgmahout_max_slot_wal_keep_size; "
                 "then: pgmahout rejoin " +
                 context_.self.name});
   const bool keeps_old = decide::may_hold_only_copy(facts);

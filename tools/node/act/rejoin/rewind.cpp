@@ -113,7 +113,7 @@ model::Result<ports::ShellResult> run_dry(const Context& context, const model::N
   auto command = rewind_command(context, primary, kWithoutWal);
   command.argv.emplace_back("--dry-run");
   if (!observed.facts.gives_way || observed.facts.policy != model::Rejoin::clone)
-    return run_rewind(context, command, "rehearsing its rewind");
+    return run_rewind(context, command, "a dry run of its rewind");
   std::stop_source planned;
   Context until_planned = context;
   until_planned.deadline =

@@ -84,7 +84,7 @@ model::Result<void> WalAhead::fetch_files() {
        {directory_.parent_path(), fs::path(context_.cluster.postgresql.data_directory) / "pg_wal"})
     if (fs::space(place, unknown).available < end.bytes - kept + kFreeBesideWal)
       return std::unexpected(
-          model::Error{.what = "there is no room for more WAL in " + place.string()});
+          model::Error{.what = "there is no disk space for more WAL in " + place.string()});
   const auto primary = ask_server(context_, primary_, kSlotQueryTimeout);
   if (!primary) return std::unexpected(primary.error());
   if (auto done = receive(model::file_on(primary->history, kept / size, size), end, size); !done)

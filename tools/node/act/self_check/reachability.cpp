@@ -137,10 +137,10 @@ model::Result<void> check_agents_reachable(const Context& context) {
   });
   const auto closed = std::ranges::find_if_not(tried, &model::Link::is_open);
   if (closed == tried.end()) return {};
-  return std::unexpected(model::Error{
-      .kind = model::ErrorKind::refused,
-      .what = context.self.name + " cannot send orders to " + closed->to + ": " + closed->obstacle,
-      .hint = closed->next});
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = context.self.name + " cannot send requests to " +
+                                              closed->to + ": " + closed->obstacle,
+                                      .hint = closed->next});
 }
 
 std::vector<model::Link> recorded_links(const Context& context) {

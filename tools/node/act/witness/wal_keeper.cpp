@@ -109,7 +109,7 @@ model::Result<void> WalKeeper::take_round(Own& own) {
   if (decision.action != WitnessAction::wait)
     return follow(own, seen.at(decision.primary), decision);
   return std::unexpected(model::Error{
-      .what = "it confirms no commits: " + decision.reason,
+      .what = "it acknowledges no commits: " + decision.reason,
       .hint = "bring the other server back; if the primary is the right one: pgmahout rejoin " +
               context_.self.name});
 }
@@ -256,7 +256,8 @@ model::Result<void> WalKeeper::store(Own& own, const model::WitnessRecord& recor
   else if (const auto written = context_.store.write(model::kWitnessRecord, text); !written)
     done = std::unexpected(written.error());
   if (!done) return std::unexpected(done.error());
-  if (!*done) return std::unexpected(model::Error{.what = "a failover has just frozen it"});
+  if (!*done)
+    return std::unexpected(model::Error{.what = "a failover has just stopped its WAL receipt"});
   own.stored = {record, text};
   return {};
 }
