@@ -75,10 +75,11 @@ def test_no_primary(cluster):
 
 
 def test_clients_cannot_write(cluster):
+    ends(cluster, "ClientsCannotWrite")  # it outlasts an earlier outage by up to a minute
     cluster.sql(PRIMARY, "ALTER SYSTEM SET default_transaction_read_only = on")
     cluster.sql(PRIMARY, "SELECT pg_reload_conf()")
     fires(cluster, "ClientsCannotWrite")
-    assert "read-only" in follow(cluster, "ClientsCannotWrite")
+    assert "default_transaction_read_only is on" in follow(cluster, "ClientsCannotWrite")
     ends(cluster, "ClientsCannotWrite")
 
 
@@ -124,7 +125,7 @@ def test_virtual_address(cluster):
 
 def test_disk_full(cluster):
     """A file of apt has filled it, so the runbook's own commands must make the space."""
-    cluster.on("postgres2", "sh", "-ec", 'cd /var/cache/apt/archives; fallocate -l "$(df --output=avail -B1 . | tail -n 1)" large.deb')
+    cluster.on("postgres2", "sh", "-ec", 'cd /var/cache/apt/archives; fallocate -l "$(($(df --output=avail -BM . | tr -dc 0-9) - 100))M" large.deb')
     stop(cluster, ["postgres2"], cluster.unit)
     fires(cluster, "DiskFull")
     assert "/var/cache/apt/archives" in follow(cluster, "Free space on a full disk")
