@@ -67,6 +67,14 @@ def test_the_password_is_in_no_argument_variable_or_file(typed, tmp_path):
     assert "sslmode=verify-full" in seen and "memfd" in seen and "odd" not in seen and not list(tmp_path.iterdir())
 
 
+def test_no_other_host_gets_the_password(typed):
+    assert "no password supplied" in typed("psql", "-c", r'\connect -reuse-previous=on "host=localhost sslmode=require"', "--", "-w", code=1)
+
+
+def test_the_strings_of_status_name_the_first_database(typed):
+    assert "dbname=first" in typed("status", "--connect")
+
+
 def test_psql_ends_with_its_own_exit_code(typed):
     assert "division by zero" in typed("psql", "-c", "SELECT 1 / 0", code=1)
     assert "apt install postgresql-client" in typed("psql", code=5, PATH="/nowhere")

@@ -6,6 +6,7 @@
 #include "controller/ports/local/own_psql.hpp"
 #include "controller/report/connection.hpp"
 #include "inventory_options.hpp"
+#include "model/entrance.hpp"
 #include "ports/files.hpp"
 #include "render/quote.hpp"
 #include "settings/timers.hpp"
@@ -35,6 +36,17 @@ model::Result<std::string> string_for(std::string_view driver, const model::Clus
       settings::client_timers(settings::timers_of(cluster.failover_profile)));
 }
 
+// The lines name the hosts, so that psql's \connect sends the password to no other.
+model::Result<std::string> password_lines(const model::Cluster& cluster,
+                                          const model::Secret& password) {
+  auto secret = render::quote_pgpass(password.reveal());
+  if (!secret) return secret;
+  std::string lines;
+  for (const auto& host : model::entrance_hosts(cluster))
+    lines += render::quote_pgpass(host).value_or("") + ":*:*:*:" + *secret + "\n";
+  return lines;
+}
+
 // psql asks for a password that the inventory lacks.
 model::Result<std::string> target_of_psql(const model::Cluster& cluster, model::ClientLogin login) {
   const auto authorities = ports::local::file_in_memory(cluster.tls.authorities);
@@ -43,8 +55,8 @@ model::Result<std::string> target_of_psql(const model::Cluster& cluster, model::
   const auto target = string_for("libpq", cluster, login);
   const auto password = model::password_of(cluster, login.user);
   if (!target || !password) return target;
-  const auto field = render::quote_pgpass(password->reveal());
-  const auto passfile = field ? ports::local::file_in_memory("*:*:*:*:" + *field + "\n") : field;
+  const auto lines = password_lines(cluster, *password);
+  const auto passfile = lines ? ports::local::file_in_memory(*lines) : lines;
   return passfile ? *target + " passfile=" + *passfile : passfile;
 }
 

@@ -25,7 +25,8 @@ ClientLogin usual_login(const Cluster& cluster) {
   const auto& server = cluster.postgresql;
   const std::string without_users = server.superuser_from_network ? server.superuser : kNoUser;
   const std::string user = server.users.empty() ? without_users : server.users.front().name;
-  return {.user = user, .database = database_for(cluster, user)};
+  return {.user = user,
+          .database = server.databases.empty() ? "postgres" : server.databases.front().name};
 }
 
 Result<ClientLogin> complete_login(const Cluster& cluster, ClientLogin wanted) {

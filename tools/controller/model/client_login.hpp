@@ -19,10 +19,10 @@ struct ClientLogin {
   std::string ca_file = "ca.crt";
 };
 
-/// The inventory's first user, or else the superuser. That user's own database, or else the first.
+/// The inventory's first user, or else the superuser. Its first database, or else postgres.
 [[nodiscard]] ClientLogin usual_login(const Cluster& cluster);
 
-/// Fills in what `wanted` leaves empty. Refuses a port that the cluster lacks.
+/// Fills in the usual user, and the database that the user owns. Refuses a port that is missing.
 [[nodiscard]] Result<ClientLogin> complete_login(const Cluster& cluster, ClientLogin wanted);
 
 /// Fails for a role that the inventory does not know, or knows only by a hash.

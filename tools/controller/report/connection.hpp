@@ -17,7 +17,7 @@ namespace pgmahout::report {
 /// The names that connection_string() takes.
 [[nodiscard]] std::vector<std::string> driver_names();
 
-/// What that driver needs for this login. Fails if it cannot use the cluster's endpoint.
+/// The login in that driver's syntax. Fails if the driver cannot use the cluster's endpoint.
 [[nodiscard]] model::Result<std::string> connection_string(std::string_view driver,
                                                            const model::Cluster& cluster,
                                                            const model::ClientLogin& login,
