@@ -29,6 +29,18 @@ def switch_over(cluster: Cluster, primary: str) -> None:
         raise Failed(ended.said)
 
 
+# A guard judges no host that never answered its ping. It still moves the virtual IP.
+PLAIN = """sysctl -q net.ipv4.icmp_echo_ignore_all=1
+sed -i "/pre_promote/d; /before_stop/d" /etc/pgmahout/patroni.yml
+systemctl reload pgmahout-patroni"""
+
+
+def make_plain(cluster: Cluster) -> None:
+    """Before each run: a host that has booted answers again."""
+    cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", PLAIN))
+    cluster.everywhere(lambda host: cluster.on(host, "systemctl", "restart", "pgmahout-guard"))
+
+
 def one_change(cluster: Cluster, directory: Path, backlog: bool,
                change: Callable[[Cluster, str], None], route: str = "manager") -> tuple[float, int]:
     """The longest gap in seconds, and how many acknowledged rows are missing afterwards."""
