@@ -18,6 +18,7 @@ nav:
       - machines.md
       - adopt.md
       - inventory.md
+      - databases.md
       - connecting.md
       - entrance.md
       - access.md
@@ -31,8 +32,10 @@ nav:
       - tags.md
       - logical-replication.md
       - upgrading.md
+      - operating-system.md
       - major-versions.md
       - kubernetes.md
+      - uninstall.md
   - Explanation:
       - architecture.md
       - failover.md

@@ -81,7 +81,8 @@
         cluster_state_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         cluster_state_initial_primary: "{{ cluster_facts_initial_primary }}"
         cluster_state_packages: "{{ packages_names }}"
-        cluster_state_further_packages: "{{ cluster_facts_further_packages }}"
+        cluster_state_further_packages: >-
+          {{ cluster_facts_further_packages + cluster_facts_extension_packages.values() | list }}
         cluster_state_ids: >-
           {{ dict(cluster_facts_result.msg.hosts.keys() | zip(cluster_facts_result.msg.hosts.values()
           | map(attribute='node.id'))) }}
@@ -90,6 +91,7 @@
         cluster_state_converting: "{{ pgmahout_converting | default(false) }}"
         cluster_state_files: >-
           {{ cluster_facts_result.msg.hosts[inventory_hostname].files | map(attribute='destination') | list
+          + cluster_facts_extension_packages | list
           + [cluster_facts_result.msg.hosts[inventory_hostname].layout.postgres_home ~ '/.ssh',
           cluster_facts_result.msg.cluster.postgresql.data_directory | dirname,
           cluster_facts_result.msg.cluster.postgresql.archive_directory,
@@ -104,6 +106,16 @@
           - ntpsec.service
           - ntp.service
           - systemd-timesyncd.service
+      when: not uninstall_skips_probe | default(false)
+
+    - name: Add the packages of the extensions that this node lacks
+      ansible.builtin.set_fact:
+        cluster_facts_further_packages: >-
+          {{ (cluster_facts_further_packages + cluster_facts_extension_packages | dict2items
+          | rejectattr('key', 'in', cluster_state_probe.files) | map(attribute='value') | list) | unique | list }}
+      when:
+        - cluster_facts_extension_packages | length > 0
+        - not uninstall_skips_probe | default(false)
 
     # The nodes keep files of both versions, which would go stale.
     - name: Check that no upgrade to another major version is open
@@ -113,4 +125,6 @@
           Nothing was changed. An upgrade to another major version is open on {{ inventory_hostname }}. End it first,
           with pgmahout upgrade finish or pgmahout upgrade cancel.
         quiet: true
-      when: not upgrade_may_be_open | default(false)
+      when:
+        - not upgrade_may_be_open | default(false)
+        - not uninstall_skips_probe | default(false)

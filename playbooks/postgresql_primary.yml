@@ -46,6 +46,9 @@
           | map(attribute='pause_owner', default='') | list }}
         postgresql_units: "{{ cluster_state_probe.units }}"
         postgresql_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
+        postgresql_lacks_packages: >-
+          {{ ansible_check_mode
+          and cluster_facts_further_packages | difference(cluster_state_probe.packages | list) | length > 0 }}
         postgresql_command: "{{ pgmahout_command | default('') }}"
         postgresql_restart_primary: "{{ pgmahout_restart_primary | default(false) | bool }}"
         postgresql_secure_logging: "{{ pgmahout_secure_logging | default(true) | bool }}"

@@ -85,4 +85,7 @@
         postgresql_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         postgresql_files_known: "{{ cluster_state_files_known }}"
         postgresql_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"
-      when: not cluster_state_is_bare
+      # A preloaded library may come with a missing package. The role validates again before it copies.
+      when:
+        - not cluster_state_is_bare
+        - cluster_facts_further_packages | difference(cluster_state_probe.packages | list) | length == 0

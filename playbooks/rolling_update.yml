@@ -1,6 +1,7 @@
 ---
 # Installs the available minor releases of PostgreSQL, the cluster manager, the proxies and pgmahout, node by node:
-#   ansible-playbook -i INVENTORY playbooks/rolling_update.yml [--check]
+#   ansible-playbook -i INVENTORY playbooks/rolling_update.yml [-e with_system=true] [--check]
+# with_system also updates the operating system's packages, and reboots where that is needed.
 # "pgmahout update" lists them, asks, and runs this. It stops at the first unhealthy node; a second run resumes.
 - name: Check the arguments
   hosts: localhost
@@ -33,6 +34,7 @@
         update_command: >-
           {{ pgmahout_command | default('')
           or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
+        update_system: "{{ with_system | default(false) | bool }}"
         update_package: "{{ hostvars[groups['postgres'] | first].pgmahout_package | default('') }}"
 
     - name: List the nodes where dpkg was interrupted
@@ -68,6 +70,7 @@
         update_command: >-
           {{ pgmahout_command | default('')
           or hostvars[(groups['postgres'] | default([]) + ['localhost']) | first].pgmahout_command | default('') }}
+        update_system: "{{ with_system | default(false) | bool }}"
         update_package: "{{ hostvars[groups['postgres'] | first].pgmahout_package | default('') }}"
       when:
         - groups['pgmahout_interrupted'] is defined
@@ -116,6 +119,7 @@
         update_cluster: "{{ cluster_facts_result.msg.cluster }}"
         update_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         update_command: "{{ pgmahout_command | default('') }}"
+        update_system: "{{ with_system | default(false) | bool }}"
 
 - name: Restart Pgpool-II, one node at a time
   hosts: postgres

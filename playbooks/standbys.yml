@@ -16,6 +16,7 @@
         standbys_primary: "{{ cluster_state_primary }}"
         standbys_name_primary: "{{ cluster_state_adopted_standbys | default([]) | length > 0 }}"
         standbys_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
+        standbys_allow_other_sorting: "{{ allow_other_sorting | default(false) | bool }}"
         standbys_replace: "{{ pgmahout_replace_data | default(false) | bool }}"
         # A delayed standby does not stream while it works off its backlog.
         standbys_streaming: >-

@@ -235,7 +235,7 @@ groups:
       # Whatever else pgmahout status finds; what has an alert of its own above is left out.
       - alert: Finding
         expr: >-
-          pgmahout_finding{severity=~"warning|critical", id=~"(backup|certificate|logical|upgrade|way)[.].*"}
+          pgmahout_finding{severity=~"warning|critical", id=~"(backup|certificate|logical|sorting|upgrade|way)[.].*"}
           or pgmahout_finding{severity=~"warning|critical", id=~"pgpool[.](silent|calls_down|wrong_primary)"}
           or pgmahout_finding{id=~"etcd[.]stopped|patroni[.]silent"}
           or pgmahout_finding{severity=~"warning|critical", id=~"(node[.]versions|slot[.]missing|synchronous[.]off)"}

@@ -4,7 +4,7 @@ Each step needs the healthy cluster that the one before has left. The stories wi
 """
 
 import pytest
-from backuplib import copying, history, keeping, rejoining, restoring, worst_day
+from backuplib import copying, history, keeping, rejoining, restoring, second, worst_day
 from backuplib.story import bare_hosts, story_of
 from failoverlib import kinds
 from harness import stories
@@ -39,6 +39,7 @@ def story(cluster, pytestconfig):
          worst_day=from_bare_hosts("path", *worst_day.BROKEN),
          changed=from_bare_hosts("path", *worst_day.CHANGED),
          copying=from_bare_hosts("s3", *copying.STEPS, spare=copying.NODES),
+         second=from_bare_hosts("two", *second.STEPS),
          history=from_bare_hosts("path", history.every_moment_is_kept))
 def test_backups(story, step):
     step(story)

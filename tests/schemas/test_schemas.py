@@ -49,6 +49,8 @@ COMMANDS = (
     ("change", ("reload", "n1", "--yes"), REFUSED),
     ("change", ("restore", "--latest", "--yes"), REFUSED),
     ("change", ("update", "--yes"), REFUSED),
+    ("change", ("reboot", "--yes"), REFUSED),
+    ("change", ("reindex", "--yes"), REFUSED),
     ("change", ("drill", "crash", "--yes-break", "pgmahout"), REFUSED),
     ("change", ("drill", "crash", "--yes-break", "zoo"), REFUSED),
     ("change", ("drill", "crash"), USAGE),

@@ -27,7 +27,7 @@ constexpr std::uint64_t kOfFaults = 0x6661756C74;
 constexpr std::uint64_t kFirstDayOfMajority = 1'000'000'000;
 constexpr std::uint64_t kFirstRareDay = 2'000'000'000;
 constexpr std::uint64_t kFirstDayInUse = 3'000'000'000;
-
+constexpr std::uint64_t kFirstDayOfOtherSorting = 3'500'000'000;
 constexpr std::uint64_t kFirstDayOfParts = 4'000'000'000;
 constexpr std::uint64_t kFirstDayOfLadders = 5'000'000'000;
 // A rung comes after 20 to 60 s of standing still, and may be needed twice.
@@ -35,6 +35,10 @@ constexpr Time kFaultsBesideLadders{65'000'000};
 constexpr Time kToClimb{300'000'000};
 
 bool has_ladders(std::uint64_t number) { return number >= kFirstDayOfLadders; }
+
+bool has_other_sorting(std::uint64_t number) {
+  return number >= kFirstDayOfOtherSorting && number < kFirstDayOfParts;
+}
 
 // Among the days of the ladders, every fourth run of sixteen.
 bool has_parts(std::uint64_t number) {
@@ -55,6 +59,7 @@ Beginning beginning_of(std::uint64_t number) {
   if (has_ladders(number) && number % 3 != 0) return Beginning::for_ladders;
   if (has_parts(number)) return has_witness(number) ? Beginning::with_witness : Beginning::ordinary;
   if (has_ladders(number)) return static_cast<Beginning>(number / 3 % 3);
+  if (has_other_sorting(number)) return Beginning::ordinary;
   if (number >= kFirstDayInUse) return Beginning::in_use;
   return number < kFirstRareDay ? Beginning::ordinary : Beginning::rare;
 }
@@ -198,6 +203,7 @@ Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling)
   if (number >= kFirstDayOfSwitches) return live_switches(number, telling);
   World world(number, cluster_of(number), manager_of(number), telling);
   world.has_ladders = has_ladders(number);
+  if (has_other_sorting(number)) world.sorts_otherwise = 1 + static_cast<int>(number / 8 % 2);
   world.icmp_passes = number % 4 != 1;
   write(world);
   if (world.has_pgpool()) write_through_address(world);

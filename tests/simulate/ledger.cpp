@@ -82,6 +82,7 @@ void Ledger::promoted_by_hand(int node) {
 void Ledger::promoted(int node) {
   ++promotions_;
   expect(world_.cluster.at(node).may_lead(), "a failover promotes a node that must never lead");
+  expect(node != world_.sorts_otherwise, "a failover promotes a node that sorts text differently");
   const auto before = newest_;
   begin(world_.servers.at(static_cast<std::size_t>(node))->branch);
   count_losses(node);

@@ -149,7 +149,8 @@ Row Session::state() const {
       std::nullopt,
       std::nullopt,
       flag(!note(".pgmahout-trouble-pages").empty()),
-      std::nullopt};
+      std::nullopt,
+      flag(standby && node_ == owner_.world.sorts_otherwise)};
 }
 
 Rows Session::senders(const std::vector<std::string>& columns) const {

@@ -95,6 +95,7 @@ class World {
   bool icmp_passes = true;     ///< no firewall drops it
   bool logins_broken = false;  ///< every server rejects the logins of other hosts
 
+  int sorts_otherwise = -1;        ///< the host with another C library
   bool catalog_is_locked = false;  ///< on all servers: logins wait, and open clients commit
 
   [[nodiscard]] Time now() const { return scheduler.now(); }

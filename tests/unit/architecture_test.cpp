@@ -179,7 +179,7 @@ const std::vector<Rooms>& layers_of_act() {
       {"expiring_notes", "journal", "local_wal", "logical_senders", "long_work", "network",
        "troubles"},
       {"manager"},
-      {"login_keeper", "pooler", "process", "records", "reload"},
+      {"login_keeper", "pooler", "process", "records", "reload", "sorting"},
       {"fence"},
       {"witness_state"},
       {"ask_nodes"},

@@ -11,6 +11,14 @@
     - not backup_wanted
     - __backup_runs | bool or __backup_state.file | default('') == 'enabled'
 
+- name: Disable the second repository's backups
+  ansible.builtin.include_tasks: stop.yml
+  vars:
+    __backup_suffix: -second
+  when:
+    - not __backup_has_second | bool
+    - __backup_second_state.file | default('') == 'enabled'
+
 - name: Revoke the SSH access of a former backup host
   ansible.builtin.lineinfile:
     path: "{{ backup_layout.postgres_home }}/.ssh/authorized_keys"

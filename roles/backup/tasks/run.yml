@@ -31,7 +31,9 @@
 - name: Test the backup repository
   ansible.builtin.include_tasks: prove.yml
   when:
-    - backup_has_news | default(false) or not __backup_runs | bool
+    - >-
+      backup_has_news | default(false) or not __backup_runs | bool
+      or (__backup_has_second | bool and __backup_second_state.file | default('') != 'enabled')
     - not ansible_check_mode
 
 # A minute later the timer makes one node take the first backup.
@@ -44,3 +46,13 @@
   loop: ["{{ __backup_unit }}", "{{ __backup_timer }}"]
   # In check mode the units may not be there yet.
   when: not ansible_check_mode or __backup_state.load | default('') == 'loaded'
+
+- name: Start the second repository's backups, now and at every boot
+  ansible.builtin.systemd:
+    name: "{{ item }}"
+    state: started
+    enabled: true
+  loop: "{{ __backup_second_units }}"
+  when:
+    - __backup_has_second | bool
+    - not ansible_check_mode or __backup_second_state.load | default('') == 'loaded'

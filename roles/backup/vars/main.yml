@@ -14,3 +14,9 @@ __backup_complaints: >-
   {%- endfor -%}
   {%- endfor -%}
   {{- said -}}
+__backup_has_second: >-
+  {{ backup_manifest | selectattr('destination', 'search', '-second[.]timer$') | list | length > 0 }}
+__backup_second_units:
+  - "{{ backup_layout.archive_service }}-second.service"
+  - "{{ backup_layout.backup_service }}-second.timer"
+__backup_second_state: "{{ backup_units[backup_layout.archive_service ~ '-second'] | default({}) }}"

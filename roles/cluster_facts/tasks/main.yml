@@ -175,6 +175,8 @@
     cluster_facts_pgpool_version: "{{ cluster_facts_result.msg.cluster.pgpool.version | string }}"
     # An older command names no stack. The role cluster_state then says that the versions differ.
     cluster_facts_stack: "{{ cluster_facts_result.msg.stack.name | default('pgpool') }}"
+    cluster_facts_extension_packages: >-
+      {{ cluster_facts_result.msg.hosts[inventory_hostname].layout.packages_by_control_file | default({}) }}
     # With TLS, PgBouncer does not start without the system's certificate authorities.
     cluster_facts_further_packages: >-
       {{ (['haproxy'] if cluster_facts_result.msg.cluster.proxy is defined else [])

@@ -57,3 +57,12 @@ argument_specs:
         elements: str
         default: []
         description: Further systemd units whose state is reported.
+  small:
+    short_description: Refuse a change that needs site.yml
+    description:
+      - To be played after C(main).
+    options:
+      cluster_state_cluster:
+        type: dict
+        required: true
+        description: The cluster, as C(pgmahout render --json) describes it.

@@ -8,6 +8,7 @@ __cluster_state_own_units:
   - "{{ cluster_state_layout.proxy_service | default('pgmahout-proxy') }}"
   - "{{ cluster_state_layout.pooler_service | default('pgmahout-pooler') }}"
   - "{{ cluster_state_layout.archive_service | default('pgmahout-archive') }}"
+  - pgmahout-archive-second
   - "{{ cluster_state_layout.metrics_service | default('pgmahout-metrics') }}"
   - "{{ cluster_state_layout.node_exporter_service | default('pgmahout-node-exporter') }}"
   - "{{ cluster_state_layout.postgres_exporter_service | default('pgmahout-postgres-exporter') }}"

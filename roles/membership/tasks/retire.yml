@@ -11,14 +11,12 @@
     + (membership_manifest | selectattr('on_change', 'equalto', 'restart_pooler') | map(attribute='destination')
     | map('basename') | map('splitext') | map('first') | list)
     + ([membership_layout.proxy_service] if membership_manifest | selectattr('stage', 'equalto', 'proxy') | list
-    else [])
-    + ([membership_layout.archive_service] if __membership_has_backups | bool else []))
+    else []))
     | map('regex_replace', '$', '.service') | list
     + (membership_manifest | selectattr('stage', 'equalto', 'monitoring') | map(attribute='destination')
     | select('search', '[.]service$') | map('basename') | list)
-    + ([membership_layout.backup_service ~ '.timer'] if __membership_has_backups | bool else []) }}
-  vars:
-    __membership_has_backups: "{{ membership_manifest | selectattr('stage', 'equalto', 'backup') | list | length > 0 }}"
+    + (membership_manifest | selectattr('stage', 'equalto', 'backup') | map(attribute='destination')
+    | select('search', '-archive(-second)?[.]service$|[.]timer$') | map('basename') | list) }}
 
 # Removes the credentials for other hosts. The cluster description and authorized_keys stay until the node is removed,
 # because the other nodes must still ask whether it is down. site.yml restores everything.

@@ -6,7 +6,7 @@ argument_specs:
       operation_name:
         type: str
         required: true
-        choices: [switchover, failover, rejoin, pause, resume, fence, restart, update, machines]
+        choices: [switchover, failover, rejoin, pause, resume, fence, restart, update, reboot, machines]
         description: The pgmahout command to run.
       operation_words:
         type: list
@@ -24,6 +24,10 @@ argument_specs:
         description: >-
           Timeout in seconds.
           With 0 the command goes on while its work moves, and ends by itself when that stands still.
+      operation_retries:
+        type: int
+        default: 0
+        description: How often a command that fails or refuses is run again, a second later.
       operation_only_look:
         type: bool
         default: false

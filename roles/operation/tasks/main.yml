@@ -14,7 +14,7 @@
       ansible.builtin.command:
         argv: >-
           {{ [__operation_binary, operation_name] + operation_words + __operation_inventories + ['--json']
-          + (__operation_switchover_words if operation_name in ['switchover', 'restart', 'update'] else [])
+          + (__operation_switchover_words if operation_name in __operation_changing_primary else [])
           + (['--facts', '-'] if __operation_settings | length > 0 else [])
           + (['--dry-run'] if ansible_check_mode or operation_only_look else ['--yes']) }}
         stdin: "{{ __operation_settings | to_json if __operation_settings | length > 0 else omit }}"
@@ -23,6 +23,11 @@
       changed_when: >-
         __operation_run.rc == 0 and (__operation_run.stdout | from_json).nothing_to_do is none
         and (ansible_check_mode or not operation_only_look)
+      until: >-
+        __operation_run.rc | default(1) == 0 or __operation_run.attempts | default(0) > operation_retries | int
+        or operation_retries | int == 0
+      retries: "{{ operation_retries | int + 1 }}"
+      delay: 1
       failed_when: false # the next task fails and shows the output
       no_log: true # the settings hold secrets
       timeout: "{{ operation_timeout | int * __operation_slowness | int }}"

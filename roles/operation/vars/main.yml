@@ -36,3 +36,4 @@ __operation_complaint: >-
   {%- endfor -%}
   {{- '. ' ~ __operation_answer.error.next -}}
   {%- endif -%}
+__operation_changing_primary: [switchover, restart, update, reboot]

@@ -2,6 +2,7 @@
 postgresql_command: ""
 postgresql_files_known: {}
 postgresql_is_adopted: false
+postgresql_lacks_packages: false
 postgresql_left_alone: []
 postgresql_locales: >-
   {{ postgresql_databases | selectattr('locale', 'defined') | map(attribute='locale') | unique | list }}

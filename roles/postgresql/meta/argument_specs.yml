@@ -47,7 +47,9 @@ argument_specs:
         type: list
         elements: dict
         required: true
-        description: Databases with C(name) and C(owner). New ones may also have C(locale), C(encoding) and C(template).
+        description: >-
+          Databases with C(name), C(owner), and perhaps C(readers) and C(writers). New ones may also have C(locale),
+          C(encoding) and C(template).
       postgresql_locales:
         type: list
         elements: str
@@ -61,7 +63,11 @@ argument_specs:
         type: list
         elements: dict
         required: true
-        description: Extensions with C(name) and C(database).
+        description: Extensions with C(name) and C(database), and C(preloaded) if they need their library loaded.
+      postgresql_lacks_packages:
+        type: bool
+        default: false
+        description: True in check mode if packages are missing. The configuration is not validated then.
       postgresql_primary:
         type: str
         required: true

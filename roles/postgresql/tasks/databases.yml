@@ -1,4 +1,16 @@
 ---
+- name: Create the databases that sort by the C library
+  ansible.builtin.command:
+    argv: "{{ __postgresql_script }}"
+    stdin: "{{ lookup('ansible.builtin.file', 'libc_databases.sql') }}"
+    chdir: /
+  become: true
+  become_user: "{{ postgresql_os_user }}"
+  register: __postgresql_libc_databases
+  changed_when: __postgresql_libc_databases.stdout | default('') | length > 0
+  check_mode: false # the script only lists what it would do
+  when: postgresql_databases | map('list') | flatten | intersect(['locale', 'encoding']) | length > 0
+
 - name: Read the locales and encodings of the existing databases
   ansible.builtin.command:
     argv: "{{ __postgresql_psql + ['--command=' ~ __postgresql_contents_query] }}"

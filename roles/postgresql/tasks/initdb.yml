@@ -16,15 +16,7 @@
 
 - name: Initialise the database cluster
   ansible.builtin.command:
-    argv:
-      - "{{ postgresql_layout.postgresql_bin }}/initdb"
-      - --pgdata={{ __postgresql_new_data }}
-      - --data-checksums
-      - --encoding=UTF8
-      - --locale=C.UTF-8
-      - --auth-local=peer
-      - --auth-host=scram-sha-256
-      - --username={{ postgresql_cluster.postgresql.superuser }}
+    argv: "{{ __postgresql_initdb + __postgresql_builtin_collation }}"
     chdir: /
     creates: "{{ __postgresql_data_directory }}/PG_VERSION"
   become: true

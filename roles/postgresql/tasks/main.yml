@@ -26,7 +26,9 @@
 
 - name: Validate PostgreSQL's configuration
   ansible.builtin.include_tasks: try.yml
-  when: postgresql_ready
+  when:
+    - postgresql_ready
+    - not postgresql_lacks_packages | bool
 
 - name: Create the database locales
   ansible.builtin.include_tasks: make_locales.yml

@@ -65,6 +65,7 @@
   community.postgresql.postgresql_ext:
     name: "{{ item.name }}"
     login_db: "{{ item.database }}"
+    cascade: true
     state: present
     login_unix_socket: "{{ postgresql_layout.postgresql_socket }}"
     login_port: "{{ postgresql_cluster.postgresql.port }}"
@@ -74,9 +75,20 @@
   environment:
     # An extension goes where its database's own search path says.
     PGOPTIONS: "{{ __postgresql_options | replace('-c search_path=pg_catalog', '') }}"
-  loop: "{{ postgresql_extensions }}"
+  loop: "{{ postgresql_extensions | reject('in', __postgresql_waiting_extensions) | list }}"
   loop_control:
     label: "{{ item.name }} in {{ item.database }}"
+  ignore_errors: "{{ ansible_check_mode }}" # its package or its database may not be there yet
+
+- name: List the extensions that wait for a restart of the primary
+  ansible.builtin.debug:
+    msg: >-
+      {{ __postgresql_waiting_extensions | map(attribute='name') | join(', ') }} can be created only when the
+      primary has loaded its libraries. Run pgmahout restart, and then this again.
+  when: __postgresql_waiting_extensions | length > 0
+
+- name: Keep the rights of readers and writers
+  ansible.builtin.import_tasks: rights.yml
 
 # After "create extension" every user may call Pgpool-II's functions, and pgpool_switch_xlog checks no privileges. A
 # database created from template1 has the extension too.

@@ -155,3 +155,27 @@ __postgresql_was_left_paused: >-
   {{ postgresql_pause_owners | unique | list == ['site']
   or postgresql_pause_owners | select | list == []
   and postgresql_pauses | unique | list == ['site.yml restarts the primary for its new parameters'] }}
+__postgresql_initdb:
+  - "{{ postgresql_layout.postgresql_bin }}/initdb"
+  - --pgdata={{ __postgresql_new_data }}
+  - --data-checksums
+  - --encoding=UTF8
+  - --locale=C.UTF-8
+  - --auth-local=peer
+  - --auth-host=scram-sha-256
+  - --username={{ postgresql_cluster.postgresql.superuser }}
+# It has the same order, and no new C library can change it.
+__postgresql_builtin_collation: >-
+  {{ ['--locale-provider=builtin', '--builtin-locale=C.UTF-8']
+  if postgresql_cluster.postgresql.version | string is version('17', '>=') else [] }}
+# The server has no such library until it has restarted.
+__postgresql_waiting_extensions: >-
+  {{ postgresql_extensions | selectattr('preloaded', 'defined') | list if not postgresql_restart_primary | bool
+  and 'shared_preload_libraries' in postgresql_pending | default([]) | map(attribute='name') else [] }}
+__postgresql_with_rights: >-
+  {{ (postgresql_databases | selectattr('readers', 'defined') | list
+  + postgresql_databases | selectattr('writers', 'defined') | list) | map(attribute='name') | unique | list }}
+# A script prints each statement that it runs; in check mode it only prints them.
+__postgresql_script: >-
+  {{ __postgresql_psql + ['--set=ON_ERROR_STOP=1', '--set=runs=' ~ (not ansible_check_mode),
+  '--set=databases=' ~ postgresql_databases | to_json] }}

@@ -36,6 +36,10 @@ argument_specs:
         default: false
         description: >-
           Pass the primary's name to C(pgmahout clone), which cannot query standbys that were set up manually.
+      standbys_allow_other_sorting:
+        type: bool
+        default: false
+        description: Clone a new node even if its C library or ICU differs from the primary's.
       standbys_replace:
         type: bool
         default: false

@@ -19,6 +19,7 @@
         argv: >-
           {{ [standbys_command, 'clone'] + (['--inventory'] | product(ansible_inventory_sources) | flatten)
           + (['--from', standbys_primary] if standbys_name_primary else [])
+          + (['--allow-other-sorting'] if standbys_allow_other_sorting | bool else [])
           + ['--facts', '-', '--json', '--yes', '--replace' if standbys_replace else '--start', inventory_hostname] }}
         stdin: "{{ standbys_facts | to_json }}"
       register: __standbys_clone

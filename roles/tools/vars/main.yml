@@ -33,7 +33,7 @@ __tools_chosen: "{{ __tools_inner.files | default([]) | map(attribute='path') | 
 __tools_services: "{{ [tools_layout.guard_service, tools_layout.heal_service] }}"
 # Optional services, which also run the installed executables.
 __tools_further_services: >-
-  {{ [tools_layout.archive_service | default('pgmahout-archive'),
+  {{ [tools_layout.archive_service | default('pgmahout-archive'), 'pgmahout-archive-second',
   tools_layout.metrics_service | default('pgmahout-metrics')] }}
 # A service in a restart loop is "activating" between attempts.
 __tools_running: >-

@@ -32,6 +32,18 @@ argument_specs:
         type: int
         default: 0
         description: How long one restart or the switchover may take. With 0, for as long as it moves.
+      update_system: &system
+        type: bool
+        default: false
+        description: Update all packages, and reboot where that is needed.
+      update_successor:
+        type: str
+        default: ""
+        description: The standby to which a primary switches over. If empty, the best one.
+      update_reboot_seconds:
+        type: int
+        default: 1800
+        description: How long a host may take to boot, and about how long to be back in service.
   look:
     short_description: Ask pgmahout which updates each node would get
     description:
@@ -42,6 +54,7 @@ argument_specs:
         default: ""
         description: >-
           The pgmahout binary on the controller. If empty, this tree's build is used, or else the installed one.
+      update_system: *system
       update_package:
         type: str
         default: ""

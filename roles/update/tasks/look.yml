@@ -8,6 +8,7 @@
     operation_command: "{{ update_command }}"
     operation_words: >-
       {{ ['--playbook', role_path | dirname | dirname ~ '/site.yml']
+      + (['--system'] if update_system | bool else [])
       + (['--package', update_package] if update_package | length > 0 else []) }}
 
 - name: Record the nodes that get updates

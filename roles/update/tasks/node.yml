@@ -1,42 +1,8 @@
 ---
-# Asked now rather than taken from the plan, because the primary may have changed since.
-- name: Ask PostgreSQL whether it is the primary
-  ansible.builtin.command:
-    argv: "{{ __update_is_in_recovery }}"
-    chdir: /
-  environment:
-    LC_ALL: C
-    PGCONNECT_TIMEOUT: "5"
-  become: true
-  become_user: "{{ update_os_user }}"
-  register: __update_recovery
-  changed_when: false
-  failed_when: false # a stopped server is not the primary, and is started below
-  when: "'postgresql' in update_node.restarts"
-
-# A server that is busy or refuses the login may well be the primary.
-- name: Check that PostgreSQL answered or is stopped
-  ansible.builtin.assert:
-    that:
-      - __update_recovery.rc == 0 or __update_recovery.stderr is search('No such file or directory|Connection refused')
-    fail_msg: >-
-      {{ inventory_hostname }} was not updated: its PostgreSQL runs and does not say whether it is the primary
-      ({{ __update_recovery.stderr }}). See pgmahout diagnose, then run the update again.
-    quiet: true
-  when: "'postgresql' in update_node.restarts"
-
 # The files of a running primary are never replaced: new sessions load libraries, which must fit the server.
-- name: Switch over to a standby
-  ansible.builtin.include_role:
-    name: operation
-    apply:
-      delegate_to: localhost
-      become: false
-  vars:
-    operation_name: switchover
-    operation_command: "{{ update_command }}"
-    operation_timeout: "{{ update_wait_seconds }}"
-  when: __update_recovery.stdout | default('') == 'f'
+- name: Make this node a standby
+  ansible.builtin.import_tasks: hand_over.yml
+  when: "'postgresql' in update_node.restarts"
 
 - name: Update the pgmahout package
   ansible.builtin.include_role:
@@ -68,7 +34,25 @@
     lock_timeout: 300
   environment:
     NEEDRESTART_SUSPEND: "1"
-  when: __update_packages | length > 0
+  when:
+    - __update_packages | length > 0
+    - not update_system | bool
+
+# By their names they would be marked as wanted, and old kernels would stay for ever.
+- name: Install all newer packages
+  ansible.builtin.apt:
+    upgrade: safe
+    force_apt_get: true
+    update_cache: true
+    install_recommends: false
+    fail_on_autoremove: true
+    policy_rc_d: 101
+    lock_timeout: 300
+  environment:
+    NEEDRESTART_SUSPEND: "1"
+  when:
+    - __update_packages | length > 0
+    - update_system | bool
 
 # Debian's package changes the mode on every upgrade.
 - name: Restore the mode of pool_passwd
@@ -85,14 +69,8 @@
     state: restarted
   loop: "{{ update_node.restarts | select('in', __update_proxies) | list }}"
 
-- name: Wait until this node leads clients to the primary again
-  ansible.builtin.uri:
-    url: http://127.0.0.1:{{ update_cluster.proxy.statistics_port }}/route
-    use_proxy: false
-  register: __update_route
-  until: __update_route.status == 200
-  retries: 60
-  delay: 1
+- name: Wait for the proxies
+  ansible.builtin.import_tasks: route.yml
   when: update_node.restarts | select('in', __update_proxies) | list | length > 0
 
 - name: Restart PostgreSQL, and wait until it streams and the cluster manager uses it
@@ -107,3 +85,20 @@
     operation_command: "{{ update_command }}"
     operation_timeout: "{{ update_wait_seconds }}"
   when: "'postgresql' in update_node.restarts"
+
+- name: Reboot if that is needed now
+  when: update_system | bool
+  block:
+    # No service was restarted by its package. The file keeps that known if this run is interrupted.
+    - name: Look for a reason to reboot
+      ansible.builtin.shell:
+        cmd: |
+          ! grep -qs ' r-xp .* /\(usr\|lib\).* (deleted)$' /proc/[0-9]*/maps || touch /run/reboot-required
+          runuser -u {{ update_os_user | quote }} -- {{ update_layout.libexec | quote }}/guard reboot-reason
+        chdir: /
+      register: __update_reason
+      changed_when: false
+
+    - name: Reboot the node
+      ansible.builtin.include_tasks: reboot.yml
+      when: __update_reason.stdout | length > 0

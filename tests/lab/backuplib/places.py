@@ -284,4 +284,15 @@ class BackupHost(OnOwnHost):
                 "no host outside of the group": self.set_to(pgmahout_backup_target="ssh://10.0.0.191/srv/backups")}
 
 
-PLACES = {"s3": ObjectStore, "path": Place, "host": BackupHost}
+class NearAndFar(Place):
+    """A directory, and a backup host as the second repository."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        super().__init__(cluster)
+        self.far = BackupHost(cluster)
+
+    def settings(self) -> dict[str, str]:
+        return super().settings() | {"pgmahout_second_backup_target": self.far.settings()["pgmahout_backup_target"]}
+
+
+PLACES = {"s3": ObjectStore, "path": Place, "host": BackupHost, "two": NearAndFar}

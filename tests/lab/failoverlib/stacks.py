@@ -45,7 +45,7 @@ def conversion_given_up(trial: Trial) -> None:
     cluster = trial.cluster
     _name_other_stack(cluster)
     words = ("ansible-playbook", "-i", cluster.inventory, "playbooks/convert.yml", "-e", f"confirm={cluster.stack}")
-    trial.fault(f"conversion to {cluster.stack}, cut off", lambda: _run_until(cluster, "PLAY [Pgpool-II]", *words))
+    trial.fault(f"conversion to {cluster.stack}, cut off", lambda: run_until(cluster, "PLAY [Pgpool-II]", *words))
     _name_other_stack(cluster)
     expect(trial, "playbooks/convert.yml" in playbook(cluster, "site.yml", code=2), "site.yml names no way")
     trial.repair("", f"back to {cluster.stack}",
@@ -58,7 +58,7 @@ def _name_other_stack(cluster: Cluster) -> None:
     cluster.configure()
 
 
-def _run_until(cluster: Cluster, line: str, *words: str | Path) -> None:
+def run_until(cluster: Cluster, line: str, *words: str | Path) -> None:
     """Kills the command and its children as soon as it prints that line."""
     with subprocess.Popen(cluster.argv("run", "--", "env", "PYTHONUNBUFFERED=1", *words), cwd=ROOT, text=True,
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,

@@ -9,10 +9,12 @@ from __future__ import annotations
 import hashlib
 import os
 import platform
+import re
 import shutil
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from lablib import cgroups
 from lablib.errors import LabError
@@ -32,6 +34,7 @@ BASE_PACKAGES = ("systemd", "systemd-sysv", "dbus", "libpam-systemd", "openssh-s
                  "python3-apt", "sudo", "iproute2", "procps", "ca-certificates")
 # With --reinstall, a listed package comes also if the base image has it: a test may purge it.
 DOWNLOAD = ("install", "--yes", "--download-only", "--no-install-recommends", "--reinstall")
+FULL_UPGRADE = ("dist-upgrade", "--yes", "--download-only", "--no-install-recommends")
 CACHE_GROUP = "pgmahout:cache/build"
 FREE_BYTES_COLD = 3 << 30
 _LIST = Path(__file__).resolve().parent.parent / "packages.txt"
@@ -191,14 +194,28 @@ def _make_bare(root: Path) -> None:
     run(["chroot", root, "chpasswd"], stdin=f"root:{PASSWORD}\n")
 
 
+def upgrades(system: str, dpkg_status: str) -> Path:
+    """A repository with all that a host with these packages needs for a full upgrade to that system."""
+    path = CACHE_ROOT / f"upgrades-{system}-{_digest(*sorted(re.findall('^Package: .*', dpkg_status, re.M)))}"
+    with lock("cache", wait=1800), TemporaryDirectory() as host, cgroups.working_in(CACHE_GROUP):
+        (Path(host) / "var/lib/dpkg").mkdir(parents=True)
+        (Path(host) / "var/lib/dpkg/status").write_text(dpkg_status + "\n", encoding="utf-8")
+        _build(path, f"upgrades to {system}", lambda partial: _fetch(system, Path(host), partial, FULL_UPGRADE))
+    return path
+
+
 def _build_packages(system: str, base: Path, path: Path) -> None:
+    _fetch(system, base, path, (*DOWNLOAD, *package_list(system)))
+
+
+def _fetch(system: str, base: Path, path: Path, order: Sequence[str]) -> None:
     work = path / "work"
     apt = ["apt-get", *_apt_options(system, base, work)]
     log = CACHE_ROOT / f"packages-{system}.log"
     log.unlink(missing_ok=True)
     try:
         run_logged([*apt, "update", "--error-on=any"], log)
-        run_logged([*apt, *DOWNLOAD, *package_list(system)], log)
+        run_logged([*apt, *order], log)
     except LabError as error:
         raise LabError(f"cannot fetch the packages of {system} from this machine's package "
                        f"source: {error}") from error

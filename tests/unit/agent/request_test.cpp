@@ -118,6 +118,8 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"pooler-release", Caller::node},
                                                   {"probe-read", Caller::controller},
                                                   {"probe-write", Caller::controller},
+                                                  {"queries", Caller::controller},
+                                                  {"reindex", Caller::controller},
                                                   {"rehearse", Caller::node},
                                                   {"rejoin", Caller::node},
                                                   {"release", Caller::node},

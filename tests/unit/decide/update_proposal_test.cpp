@@ -18,6 +18,7 @@ struct Sources {
   Reported reported;
   model::PackageReports package_reports;
   model::NodePackage own{.version = "0.1.0-2", .sha256 = "ours"};
+  bool of_system = false;
 
   Sources() {
     for (const auto& node : reported.cluster.nodes) package_reports.emplace(node.name, report());
@@ -30,7 +31,8 @@ struct Sources {
     for (const char* node : {"n0", "n1", "n2"}) offer(node, package, version);
   }
   [[nodiscard]] model::Proposal propose() const {
-    return decide::propose_update({reported.cluster, reported.reports, package_reports, own});
+    return decide::propose_update(
+        {reported.cluster, reported.reports, package_reports, own, of_system});
   }
   [[nodiscard]] std::string why_not() const {
     const auto proposal = propose();
@@ -81,6 +83,19 @@ TEST_CASE("the standbys are updated first, then the primary switches over") {
   CHECK(std::ranges::none_of(proposal.update->nodes, &model::NodeUpdate::arbiter));
   REQUIRE(proposal.steps.size() == 4);
   CHECK(proposal.steps[2].starts_with("make n1 primary instead of n0"));
+}
+
+TEST_CASE("the system's packages may need a reboot, and stay within their release") {
+  Sources sources;
+  sources.of_system = true;
+  sources.reported.node(2).troubles = {{.topic = model::kRebootTrouble, .what = "a new kernel"}};
+  CHECK(order_of(sources.propose()) == std::vector<std::string>{"n2"});
+  sources.at("n0").installed["libc6"] = "2.36-9";
+  sources.offer("n0", "libc6", "2.36-10");
+  CHECK(sources.why_not() == "");
+  CHECK(sources.propose().steps.back() == "reboot if it needs that now, after a switchover: n0");
+  sources.offer("n0", "libc6", "2.41-1");
+  CHECK(sources.why_not().contains("libc6 would become 2.41-1"));
 }
 
 TEST_CASE("only what was started from a package restarts for it") {

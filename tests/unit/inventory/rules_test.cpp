@@ -281,6 +281,12 @@ std::vector<Violation> about_names() {
        "exists in every cluster"},
       {"usable-databases", with("    pgmahout_databases: [{name: app, owner: nobody}]\n"),
        "nobody cannot own the database app"},
+      {"readers-exist", with("    pgmahout_databases: [{name: app, writers: [nobody]}]\n"),
+       "nobody cannot get rights in the database app"},
+      {"one-scheduler",
+       with("    pgmahout_extensions: [{name: pg_cron, database: postgres}, {name: pg_cron, "
+            "database: template1}]\n"),
+       "only one database"},
       {"templates-exist",
        with("    pgmahout_databases: [{name: app, template: old}, {name: old}]\n"),
        "app uses the template old, which is not created before it"},
@@ -449,6 +455,12 @@ std::vector<Violation> about_backups() {
        with("    pgmahout_backup_target: /mnt/backups\n"
             "    pgmahout_postgresql_settings: {Archive_Command: cp %p /mnt/wal/%f}\n"),
        "Archive_Command would keep WAL"},
+      {"second-repository", with("    pgmahout_second_backup_target: /mnt/far\n"),
+       "no first repository"},
+      {"second-repository",
+       with("    pgmahout_backup_target: /mnt/near\n    pgmahout_second_backup_target: "
+            "/mnt/near/far\n"),
+       "in the same place"},
       {"backups-lie-apart", with("    pgmahout_backup_target: /data1/pgsql/15/archive/b\n"),
        "is inside /data1/pgsql/15/archive"},
   };

@@ -51,7 +51,7 @@ TEST_CASE("a machine is asked about its own services") {
   model::Cluster cluster;
   cluster.nodes = {{.name = "n0"}};
   const auto question = observe::package_question(cluster, cluster.nodes.front());
-  const std::vector<std::string> last(question.argv.end() - 8, question.argv.end());
+  const std::vector<std::string> last(question.argv.end() - 9, question.argv.end());
   CHECK(last == std::vector<std::string>{"15", "postgresql@15-main", "pgpool2", "pgmahout-guard",
-                                         "pgmahout-heal", "pgpool2", "-", "-"});
+                                         "pgmahout-heal", "pgpool2", "-", "-", "servers"});
 }

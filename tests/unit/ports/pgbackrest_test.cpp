@@ -192,7 +192,8 @@ TEST_CASE("a standby reads the primary's files over SSH, and no secret is on the
         "pgbackrest '--config=/etc/options' '--stanza=77' '--pg1-path=/data' '--pg1-port=5433' "
         "'--pg1-socket-path=/run' '--pg1-user=Super User' --backup-standby '--cmd-ssh=/etc/ssh' "
         "'--pg2-host=192.0.2.2' '--pg2-host-port=2222' '--pg2-host-user=postgres' "
-        "'--pg2-path=/data' '--pg2-port=5433' '--pg2-socket-path=/run' '--pg2-user=Super User' "
+        "'--pg2-host-config=/etc/options' '--pg2-path=/data' '--pg2-port=5433' "
+        "'--pg2-socket-path=/run' '--pg2-user=Super User' "
         "'--type=diff' '--log-level-console=detail' '--archive-timeout=14400' backup");
 }
 

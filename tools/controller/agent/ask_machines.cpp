@@ -47,10 +47,11 @@ model::Preflight ask_machines(ports::Shell& shell, ports::TaskRunner& runner,
 }
 
 model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runner,
-                                   const model::Cluster& cluster, const ports::Deadline& deadline) {
+                                   const model::Cluster& cluster, bool of_system,
+                                   const ports::Deadline& deadline) {
   return ports::at_once_by_name(runner, cluster.nodes, [&](const model::Node& node) {
     return ask_one_machine(shell, controller_target(cluster, node),
-                           observe::package_question(cluster, node), deadline);
+                           observe::package_question(cluster, node, of_system), deadline);
   });
 }
 

@@ -17,7 +17,7 @@ namespace pgmahout::agent {
 /// Queries the packages of all machines in parallel over plain SSH. A machine that misses the
 /// deadline counts as not answering.
 [[nodiscard]] model::PackageReports ask_packages(ports::Shell& shell, ports::TaskRunner& runner,
-                                                 const model::Cluster& cluster,
+                                                 const model::Cluster& cluster, bool of_system,
                                                  const ports::Deadline& deadline);
 
 /// Stores each node's SSH route in `cluster`, as the controller's ssh resolves it from Ansible's

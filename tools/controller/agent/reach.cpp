@@ -2,8 +2,18 @@
 
 #include "controller/observe/ssh_config.hpp"
 #include "model/layout.hpp"
+#include "ports/agent/wire.hpp"
 
 namespace pgmahout::agent {
+
+namespace {
+
+nlohmann::json with_repository(const Reach& reach, nlohmann::json request) {
+  if (reach.with_second_repository) request[kSecondRepositoryField] = true;
+  return request;
+}
+
+}  // namespace
 
 ports::Target controller_target(const model::Cluster& cluster, const model::Node& node) {
   constexpr std::uint16_t kUsualPort = 22;
@@ -22,7 +32,8 @@ Reach from_controller(ports::Shell& shell, const model::Cluster& cluster) {
   return {
       .shell = shell,
       .target_of = [&cluster](const model::Node& node) { return controller_target(cluster, node); },
-      .argv = {"sudo", "-n", "-u", "postgres", model::Layout{}.libexec + "/node"}};
+      .argv = {"sudo", "-n", "-u", "postgres", model::Layout{}.libexec + "/node"},
+      .with_second_repository = cluster.backup.is_second};
 }
 
 Reach impatient(const Reach& reach) {
@@ -40,7 +51,8 @@ model::Result<nlohmann::json> call(const Reach& reach, const model::Node& node,
                                    const nlohmann::json& request, const ports::Deadline& deadline,
                                    const OnProgress& on_progress) {
   Client client(reach.shell, reach.argv);
-  auto answer = client.call(reach.target_of(node), request, deadline, on_progress);
+  auto answer =
+      client.call(reach.target_of(node), with_repository(reach, request), deadline, on_progress);
   if (!answer && answer.error().node.empty()) answer.error().node = node.name;
   return answer;
 }
@@ -50,7 +62,8 @@ model::Result<nlohmann::json> call_as_job(const Reach& reach, const model::Node&
                                           const ports::Deadline& deadline,
                                           const OnProgress& on_progress) {
   Client client(reach.shell, reach.argv);
-  auto answer = client.call_as_job(reach.target_of(node), request, deadline, on_progress);
+  auto answer = client.call_as_job(reach.target_of(node), with_repository(reach, request), deadline,
+                                   on_progress);
   if (!answer && answer.error().node.empty()) answer.error().node = node.name;
   return answer;
 }

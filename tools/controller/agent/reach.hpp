@@ -21,7 +21,8 @@ namespace pgmahout::agent {
 struct Reach {
   ports::Shell& shell;
   std::function<ports::Target(const model::Node&)> target_of;
-  std::vector<std::string> argv;  ///< the command line that runs the agent there
+  std::vector<std::string> argv;        ///< the command line that runs the agent there
+  bool with_second_repository = false;  ///< every request says so
 };
 
 /// The route from the controller. It runs the agent as the OS user postgres, by sudo.

@@ -9,6 +9,7 @@
 #include "controller/ports/local/become.hpp"
 #include "inventory_options.hpp"
 #include "model/deployed.hpp"
+#include "model/repositories.hpp"
 #include "observe/load_description.hpp"
 #include "ports/agent/client.hpp"
 #include "ports/agent/lease_order.hpp"
@@ -34,17 +35,27 @@ void add_access(CLI::App& command, AccessOptions& options) {
                         "Inventory file or directory (default: the cluster of this node)");
 }
 
+void add_repository_option(CLI::App& command, AccessOptions& options) {
+  command.add_flag("--second", options.with_second_repository, "Use the second backup repository");
+}
+
 std::expected<std::unique_ptr<Access>, model::Errors> Access::open(const AccessOptions& options) {
   std::unique_ptr<Access> access(new Access());
   if (options.load.inventory.empty()) {
     if (const auto opened = access->open_here(); !opened)
       return std::unexpected(model::Errors{opened.error()});
-    return access;
+  } else {
+    auto loaded = load_reachable(options.load);
+    if (!loaded) return std::unexpected(std::move(loaded.error()));
+    access->cluster_ = std::move(loaded->cluster);
   }
-  auto loaded = load_reachable(options.load);
-  if (!loaded) return std::unexpected(std::move(loaded.error()));
-  access->cluster_ = std::move(loaded->cluster);
-  return access;
+  if (!options.with_second_repository) return access;
+  access->cluster_ = model::with_second_repository(std::move(access->cluster_));
+  if (access->cluster_.backup.wanted()) return access;
+  return std::unexpected(
+      model::Errors{{.kind = model::ErrorKind::usage,
+                     .what = "the cluster has no second repository",
+                     .hint = "omit --second, or set pgmahout_second_backup_target"}});
 }
 
 // The agents of the other nodes accept only the user postgres, with that user's key.
@@ -108,7 +119,10 @@ agent::Reach Access::reach() {
     if (&node == self_) return ports::Target{.node = node.name, .ssh = {}};
     return agent::peer_target(layout, node);
   };
-  return {.shell = shell_, .target_of = target_of, .argv = {layout.libexec + "/node"}};
+  return {.shell = shell_,
+          .target_of = target_of,
+          .argv = {layout.libexec + "/node"},
+          .with_second_repository = cluster_.backup.is_second};
 }
 
 }  // namespace pgmahout::cli

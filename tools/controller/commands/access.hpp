@@ -17,10 +17,14 @@ namespace pgmahout::cli {
 /// Selects the cluster that a command works on.
 struct AccessOptions {
   inventory::LoadOptions load;  ///< without an inventory: the cluster of the local node
+  bool with_second_repository = false;
 };
 
 /// Adds the options that name an inventory.
 void add_access(CLI::App& command, AccessOptions& options);
+
+/// Adds --second.
+void add_repository_option(CLI::App& command, AccessOptions& options);
 
 /// A cluster and the connections to its nodes. There are two modes:
 /// - On the controller, the inventory is read and the nodes are reached as Ansible reaches them.

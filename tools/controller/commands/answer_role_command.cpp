@@ -131,14 +131,30 @@ RoleAnswer answer_restarts(const RoleJson& given) {
   return RoleJson{{"order", turns.order}, {"lowered", turns.lowers_a_limit}};
 }
 
+// Older programs may not understand the new files.
+RoleAnswer answer_small(const RoleJson& given) {
+  const auto wanted = model::from_json(given.at("cluster"));
+  if (!wanted) return std::unexpected(wanted.error());
+  std::map<std::string, model::Cluster> deployed;
+  for (const RoleJson& node : given.at("nodes")) {
+    const auto theirs = model::from_json(node.at("value").at("deployed"));
+    if (!theirs) continue;
+    const std::string name = node.at("name");
+    if (!node["value"].at("packages").value("pgmahout-node", "").starts_with(PGMAHOUT_VERSION))
+      return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                          .what = name + " has another version of pgmahout",
+                                          .hint = "run site.yml, or pgmahout bootstrap"});
+    deployed[name] = *theirs;
+  }
+  return permission(decide::is_small_change(*wanted, deployed));
+}
+
 using RoleQuestion = RoleAnswer (*)(const RoleJson&);
 
 const std::map<std::string, RoleQuestion>& role_questions() {
-  static const std::map<std::string, RoleQuestion> kQuestions{{"state", answer_state},
-                                                              {"machines", answer_machines},
-                                                              {"joining", answer_joining},
-                                                              {"leaving", answer_leaving},
-                                                              {"restarts", answer_restarts}};
+  static const std::map<std::string, RoleQuestion> kQuestions{
+      {"state", answer_state},     {"machines", answer_machines}, {"joining", answer_joining},
+      {"leaving", answer_leaving}, {"restarts", answer_restarts}, {"small", answer_small}};
   return kQuestions;
 }
 

@@ -200,6 +200,7 @@ void add_backup(CLI::App& app, Action& action) {
       ->check(CLI::IsMember({"make", "list", "clusters", "mark", "prove"}));
   command->add_option("name", options->name, "Name of the restore point, for mark");
   add_access(*command, options->access);
+  add_repository_option(*command, options->access);
   command->add_flag("--full", options->full,
                     "Back up everything, not only what has changed since the last full backup");
   command->add_flag("--json", options->json, "Print the backups as JSON");

@@ -94,6 +94,12 @@ void add_slot_loss_option(CLI::App& command, bool& allowed) {
                    "Change the primary even though its logical slots are lost");
 }
 
+void add_other_sorting_option(CLI::App& command, bool& allowed) {
+  command.add_flag("--allow-other-sorting", allowed,
+                   "Accept a node whose C library or ICU differs from the primary's; run pgmahout "
+                   "reindex once such a node is primary");
+}
+
 void add_end_transactions_option(CLI::App& command, bool& allowed) {
   command.add_flag("--end-transactions", allowed,
                    "End the transactions of PgBouncer's clients that do not finish within 2 s");

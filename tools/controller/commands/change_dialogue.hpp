@@ -56,6 +56,9 @@ struct PrimaryChange {
 /// Adds --allow-slot-loss to a command that changes the primary.
 void add_slot_loss_option(CLI::App& command, bool& allowed);
 
+/// Adds --allow-other-sorting.
+void add_other_sorting_option(CLI::App& command, bool& allowed);
+
 /// Adds --end-transactions.
 void add_end_transactions_option(CLI::App& command, bool& allowed);
 

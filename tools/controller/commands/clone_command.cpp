@@ -27,6 +27,7 @@ struct CloneOptions {
   bool discard_first = false;
   bool start = true;
   bool from_backups = false;
+  bool allow_other_sorting = false;
   std::string max_rate;
   int deadline_seconds = 0;
 };
@@ -66,6 +67,7 @@ nlohmann::json request_of(const CloneOptions& options, const std::string& primar
   if (!options.max_rate.empty()) request["max_rate"] = options.max_rate;
   if (options.from_backups) request["from_backups"] = true;
   if (options.discard_first) request["discard_first"] = true;
+  if (options.allow_other_sorting) request["allow_other_sorting"] = true;
   return request;
 }
 
@@ -188,6 +190,7 @@ void add_clone(CLI::App& app, Action& action) {
       ->needs(replace);
   command->add_flag("--start,!--no-start", options->start,
                     "Start PostgreSQL and wait until it streams (default)");
+  add_other_sorting_option(*command, options->allow_other_sorting);
   command->add_option("--max-rate", options->max_rate,
                       "Rate limit per copy: kB/s, or a number with k or M");
   command

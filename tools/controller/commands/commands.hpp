@@ -16,6 +16,7 @@ using Action = std::function<model::ExitCode()>;
 
 // Each adds one subcommand, whose callback sets `action`. Each command has its own file.
 void add_answer_role(CLI::App& app, Action& action);
+void add_apply(CLI::App& app, Action& action);
 void add_attach(CLI::App& app, Action& action);
 void add_backup(CLI::App& app, Action& action);
 void add_bootstrap(CLI::App& app, Action& action);
@@ -39,6 +40,9 @@ void add_monitoring(CLI::App& app, Action& action);
 void add_pause(CLI::App& app, Action& action);
 void add_preflight(CLI::App& app, Action& action);
 void add_psql(CLI::App& app, Action& action);
+void add_queries(CLI::App& app, Action& action);
+void add_reboot(CLI::App& app, Action& action);
+void add_reindex(CLI::App& app, Action& action);
 void add_rejoin(CLI::App& app, Action& action);
 void add_reload(CLI::App& app, Action& action);
 void add_render(CLI::App& app, Action& action);

@@ -18,6 +18,7 @@ struct FailoverOptions {
   ChangeOptions change;
   std::string to;
   bool allow_data_loss = false;
+  bool allow_other_sorting = false;
 };
 
 // Prefers the leader's node, so that the leader learns of the change at once. Any other node that
@@ -61,10 +62,12 @@ model::ExitCode failover(const FailoverOptions& options) {
   const ports::SignalStop stop;
   const auto reports = (*access)->poll(stop.token());
   const auto evidence = decide::gather(cluster, reports);
-  Change change{.proposal = decide::propose_failover({.cluster = cluster,
-                                                      .reports = reports,
-                                                      .to = options.to,
-                                                      .allow_data_loss = options.allow_data_loss})};
+  Change change{.proposal =
+                    decide::propose_failover({.cluster = cluster,
+                                              .reports = reports,
+                                              .to = options.to,
+                                              .allow_data_loss = options.allow_data_loss,
+                                              .allow_other_sorting = options.allow_other_sorting})};
   if (const auto* lost = cluster.find(change.proposal.from))
     change.proposal.steps = plan::failover_steps(cluster, evidence.seen, *lost, change.proposal.to);
   ask_what_stays(**access, evidence, {.is_orderly = false}, stop.token(), change.proposal);
@@ -87,6 +90,7 @@ void add_failover(CLI::App& app, Action& action) {
   const auto options = std::make_shared<FailoverOptions>();
   add_change_options(*command, options->change);
   command->add_option("--to", options->to, "Preferred standby among those with the most WAL");
+  add_other_sorting_option(*command, options->allow_other_sorting);
   command->add_flag("--allow-data-loss", options->allow_data_loss,
                     "Promote even without proof that all acknowledged commits survive");
   command->callback([options, &action] { action = [options] { return failover(*options); }; });

@@ -8,13 +8,11 @@
 
 namespace {
 
-int run(int argc, char** argv) {
-  using namespace pgmahout;
-  CLI::App app{"Provision, inspect and operate a highly available PostgreSQL cluster.", "pgmahout"};
-  app.set_version_flag("--version", PGMAHOUT_VERSION);
-  app.require_subcommand(1);
-  cli::Action action;
+using namespace pgmahout;
+
+void add_commands(CLI::App& app, cli::Action& action) {
   cli::add_answer_role(app, action);
+  cli::add_apply(app, action);
   cli::add_attach(app, action);
   cli::add_backup(app, action);
   cli::add_bootstrap(app, action);
@@ -39,6 +37,9 @@ int run(int argc, char** argv) {
   cli::add_pause(app, action);
   cli::add_preflight(app, action);
   cli::add_psql(app, action);
+  cli::add_queries(app, action);
+  cli::add_reboot(app, action);
+  cli::add_reindex(app, action);
   cli::add_rejoin(app, action);
   cli::add_reload(app, action);
   cli::add_render(app, action);
@@ -52,6 +53,14 @@ int run(int argc, char** argv) {
   cli::add_update(app, action);
   cli::add_upgrade(app, action);
   cli::add_verify(app, action);
+}
+
+int run(int argc, char** argv) {
+  CLI::App app{"Provision, inspect and operate a highly available PostgreSQL cluster.", "pgmahout"};
+  app.set_version_flag("--version", PGMAHOUT_VERSION);
+  app.require_subcommand(1);
+  cli::Action action;
+  add_commands(app, action);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {

@@ -5,6 +5,7 @@
 #include "controller/report/plain_stream.hpp"
 #include "controller/report/playbook_progress.hpp"
 #include "inventory_options.hpp"
+#include "ports/machine_shell.hpp"
 #include "status_line.hpp"
 
 namespace pgmahout::cli {
@@ -50,6 +51,34 @@ model::Result<model::PlaybookRun> run_with_progress(ports::Shell& shell,
   // Later output starts in the first column.
   if (redraws && plays_shown > 0) std::cerr << report::kClearLine << std::flush;
   return run;
+}
+
+model::Result<model::PlaybookRun> run_to_the_end(const std::string& name,
+                                                 const act::PlaybookTask& task,
+                                                 const std::stop_token& stop, bool quiet) {
+  // More than the slowest machines and mirrors need; a longer run is stuck.
+  constexpr std::chrono::hours kLongestRun{3};
+  ports::SystemClock clock;
+  ports::MachineShell shell;
+  auto run = run_with_progress(shell, task, ports::Deadline(clock, kLongestRun, stop), quiet);
+  if (run && (run->exit_status != 0 || run->interrupted))
+    return std::unexpected(exit_reason(name, *run, task.check));
+  return run;
+}
+
+model::Result<std::filesystem::path> site_for(const std::string& work,
+                                              const std::filesystem::path& given,
+                                              const inventory::LoadOptions& load) {
+  if (!load.inventory.empty()) return act::find_playbook(given, load.inventory);
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::usage,
+                   .what = work + " must be run from the machine that has the inventory",
+                   .hint = "name the inventory with -i"});
+}
+
+void add_playbook_option(CLI::App& command, std::filesystem::path& playbook) {
+  command.add_option("--playbook", playbook,
+                     "Path of site.yml, with playbooks/ beside it (default: as for bootstrap)");
 }
 
 model::Error exit_reason(const std::string& playbook, const model::PlaybookRun& run, bool check) {

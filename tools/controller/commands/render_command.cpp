@@ -8,6 +8,7 @@
 #include "controller/inventory/load.hpp"
 #include "inventory_options.hpp"
 #include "render/manifest.hpp"
+#include "render/plain_server.hpp"
 #include "render/proxied_access.hpp"
 #include "render_manifests.hpp"
 
@@ -40,6 +41,15 @@ ExitCode print_rendered(const model::Cluster& cluster,
   if (!keeper) return refuse({keeper.error()});
   if (*keeper) document["backup_host"] = to_json(**keeper);
   return print(document.dump(2) + "\n", ExitCode::ok);
+}
+
+ExitCode print_plain(const model::Cluster& cluster, std::vector<render::RenderedHost> hosts) {
+  for (auto& host : hosts) {
+    auto files = render::plain_server(cluster, *host.node);
+    if (!files) return refuse({files.error()});
+    host.files = *std::move(files);
+  }
+  return print(to_json(cluster, hosts).dump(2) + "\n", ExitCode::ok);
 }
 
 ExitCode write(const RenderOptions& options, const std::vector<act::OutputFile>& files) {
@@ -97,6 +107,10 @@ ExitCode render_cluster(const RenderOptions& options) {
     return refuse({{.kind = model::ErrorKind::usage,
                     .what = "specify what to do with the files",
                     .hint = "--out DIR, --diff --out DIR, or --json"}});
+  if (options.target == "plain" && !options.json)
+    return refuse({{.kind = model::ErrorKind::usage,
+                    .what = "the plain server's files are printed only",
+                    .hint = "use --json"}});
   auto loaded = inventory::load(options.load);
   if (!loaded) return refuse(loaded.error());
   for (const auto& warning : loaded->warnings) std::cerr << "pgmahout: " << warning << "\n";
@@ -105,6 +119,7 @@ ExitCode render_cluster(const RenderOptions& options) {
   if (!hosts) return refuse({hosts.error()});
   for (const auto& sentence : render::shut_out_clients(loaded->cluster))
     std::cerr << "pgmahout: " << sentence << "\n";
+  if (options.target == "plain") return print_plain(loaded->cluster, *hosts);
   // Only the facts show which servers already have a usable certificate.
   if (options.load.facts)
     if (const auto renewed = act::renew_certificates(loaded->cluster, *hosts, std::time(nullptr));
@@ -132,8 +147,9 @@ void add_render(CLI::App& app, Action& action) {
   command->add_flag("--json", options->json, "Print all files as JSON, including passwords");
   command
       ->add_option("--target", options->target,
-                   "What to render: the nodes' files, or manifests for CloudNativePG")
-      ->check(CLI::IsMember({"nodes", "cnpg"}))
+                   "What to render: the nodes' files, manifests for CloudNativePG, or the files of "
+                   "the plain server that uninstall.yml leaves")
+      ->check(CLI::IsMember({"nodes", "cnpg", "plain"}))
       ->capture_default_str();
   command->add_flag("--replica", options->manifests.replica,
                     "The manifests start as a replica of the running cluster");

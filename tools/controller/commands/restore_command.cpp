@@ -68,6 +68,7 @@ void add_restore(CLI::App& app, Action& action) {
       "inventories/mine\n"
       "undo that restore: pgmahout restore --undo -i inventories/mine");
   add_change_options(*command, options->change);
+  add_repository_option(*command, options->change.access);
   command->add_option("--aside", options->directory,
                       "Restore into this new or empty directory on a node and start a private "
                       "server there; the cluster is not changed");

@@ -19,6 +19,7 @@ struct SwitchoverOptions {
   decide::StatusLimits limits;
   bool allow_slot_loss = false;
   bool end_transactions = false;
+  bool allow_other_sorting = false;
 };
 
 class Switchover {
@@ -46,11 +47,13 @@ class Switchover {
   void poll(const model::Proposal* agreed) {
     const auto& cluster = access_.cluster();
     const auto reports = access_.poll(stop_.token());
-    auto proposal = decide::propose_switchover({.cluster = cluster,
-                                                .reports = reports,
-                                                .to = options_.to,
-                                                .limits = options_.limits,
-                                                .agreed = agreed});
+    auto proposal =
+        decide::propose_switchover({.cluster = cluster,
+                                    .reports = reports,
+                                    .to = options_.to,
+                                    .limits = options_.limits,
+                                    .agreed = agreed,
+                                    .allow_other_sorting = options_.allow_other_sorting});
     const auto evidence = decide::gather(cluster, reports);
     const auto* from = cluster.find(proposal.from);
     const auto* to = cluster.find(proposal.to);
@@ -124,6 +127,7 @@ void add_switchover(CLI::App& app, Action& action) {
   add_change_options(*command, options->change);
   add_slot_loss_option(*command, options->allow_slot_loss);
   add_end_transactions_option(*command, options->end_transactions);
+  add_other_sorting_option(*command, options->allow_other_sorting);
   command->add_option("--to", options->to, "Node to become primary (default: the best candidate)");
   command->add_option("--at", options->at,
                       "Start at this local time, HH:MM or YYYY-MM-DDTHH:MM; checks and asks now, "

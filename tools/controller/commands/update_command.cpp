@@ -19,8 +19,6 @@ namespace {
 constexpr const char* kUpdatePlaybook = "playbooks/rolling_update.yml";
 // Allows a slow mirror one minute for its package lists.
 constexpr ports::Duration kPackageReportTimeout = std::chrono::seconds(120);
-// More than the slowest machines and mirrors need; a longer run is stuck.
-constexpr ports::Duration kUpdateTimeout = std::chrono::hours(3);
 
 struct UpdateOptions {
   ChangeOptions change;
@@ -28,6 +26,7 @@ struct UpdateOptions {
   std::filesystem::path playbook;
   bool allow_slot_loss = false;
   bool end_transactions = false;
+  bool of_system = false;
 };
 
 // The command-line options to pass on to ansible-playbook.
@@ -37,6 +36,7 @@ void add_variables(const UpdateOptions& options, std::vector<std::string>& words
                  {"-e", "pgmahout_package=" + std::filesystem::absolute(options.package).string()});
   if (options.allow_slot_loss) words.insert(words.end(), {"-e", "allow_slot_loss=true"});
   if (options.end_transactions) words.insert(words.end(), {"-e", "end_transactions=true"});
+  if (options.of_system) words.insert(words.end(), {"-e", "with_system=true"});
 }
 
 /// Shows the available updates, then runs Ansible to install them.
@@ -49,11 +49,11 @@ class UpdateCommand {
     const auto package_reports = ask_all_packages();
     const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
-    Change change{
-        .proposal = decide::propose_update({access_.cluster(), reports, package_reports, own}),
-        .question = "Update these nodes, one at a time?",
-        .make = [&] { return make(); },
-        .stop = stop_.token()};
+    Change change{.proposal = decide::propose_update(
+                      {access_.cluster(), reports, package_reports, own, options_.of_system}),
+                  .question = "Update these nodes, one at a time?",
+                  .make = [&] { return make(); },
+                  .stop = stop_.token()};
     if (change.proposal.update && !change.proposal.update->gives_place.empty())
       ask_what_stays(access_, decide::gather(access_.cluster(), reports),
                      {.allow_slot_loss = options_.allow_slot_loss}, stop_.token(), change.proposal);
@@ -64,7 +64,7 @@ class UpdateCommand {
   [[nodiscard]] model::PackageReports ask_all_packages() {
     const StatusLine status_line("checking every node and its package sources");
     return agent::ask_packages(
-        shell_, access_.runner(), access_.cluster(),
+        shell_, access_.runner(), access_.cluster(), options_.of_system,
         ports::Deadline(access_.clock(), kPackageReportTimeout, stop_.token()));
   }
 
@@ -72,11 +72,8 @@ class UpdateCommand {
     auto task = playbook_task(site_, options_.change.access.load, access_.cluster());
     task.instead = kUpdatePlaybook;
     add_variables(options_, task.words);
-    const ports::Deadline deadline(access_.clock(), kUpdateTimeout, stop_.token());
-    const auto run = run_with_progress(shell_, task, deadline, options_.change.json);
+    const auto run = run_to_the_end("the update", task, stop_.token(), options_.change.json);
     if (!run) return std::unexpected(run.error());
-    if (run->exit_status != 0 || run->interrupted)
-      return std::unexpected(exit_reason("the update", *run, false));
     const auto reports = access_.poll(stop_.token());
     const auto* primary = decide::gather(access_.cluster(), reports).primary;
     return model::ChangeResult{.what = "all nodes are up to date",
@@ -92,12 +89,7 @@ class UpdateCommand {
 };
 
 model::ExitCode update(const UpdateOptions& options) {
-  const auto& load = options.change.access.load;
-  if (load.inventory.empty())
-    return refuse({{.kind = model::ErrorKind::usage,
-                    .what = "an update must be run from the machine that has the inventory",
-                    .hint = "name the inventory with -i"}});
-  const auto site = act::find_playbook(options.playbook, load.inventory);
+  const auto site = site_for("an update", options.playbook, options.change.access.load);
   if (!site) return refuse({site.error()});
   const auto own = act::find_node_package(options.package, site->parent_path());
   if (!own) return refuse({own.error()});
@@ -120,8 +112,9 @@ void add_update(CLI::App& app, Action& action) {
   command->add_flag("--check", options->change.dry_run, "The same as --dry-run");
   command->add_option("--package", options->package,
                       "pgmahout's package for the nodes; required if the inventory names one");
-  command->add_option("--playbook", options->playbook,
-                      "Path of site.yml, with playbooks/ beside it (default: as for bootstrap)");
+  command->add_flag("--system", options->of_system,
+                    "Also update the operating system's packages, and reboot where that is needed");
+  add_playbook_option(*command, options->playbook);
   command->callback([options, &action] { action = [options] { return update(*options); }; });
 }
 

@@ -8,6 +8,7 @@
 
 #include "decide/present_primary.hpp"
 #include "decide/refuse.hpp"
+#include "model/description.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {
@@ -250,7 +251,46 @@ model::Result<std::string> primary_of_run(const model::SiteRun& run, const SiteP
   return run.initial_primary;
 }
 
+// PgBouncer's share of the sessions follows the number of databases and users. Where the
+// controller keeps its files, and how large a disk is, changes none of the other stages' work.
+nlohmann::json without_contents(model::Cluster cluster) {
+  auto& postgresql = cluster.postgresql;
+  postgresql.users.clear();
+  postgresql.databases.clear();
+  postgresql.extensions.clear();
+  postgresql.settings.clear();
+  postgresql.hba_rules.clear();
+  postgresql.max_connections = 0;
+  cluster.pgpool.settings.clear();
+  cluster.pgpool.hba_rules.clear();
+  cluster.pooler.pool_size = 0;
+  cluster.known_hosts_file.clear();
+  for (auto& node : cluster.nodes) {
+    node.ssh_user.clear();
+    node.ssh_private_key_file.clear();
+    node.disk_mb = 0;
+  }
+  return model::to_json(cluster);
+}
+
 }  // namespace
+
+model::Result<void> is_small_change(const model::Cluster& wanted,
+                                    const std::map<std::string, model::Cluster>& deployed) {
+  const char* next = "run site.yml, or pgmahout bootstrap";
+  for (const auto& node : wanted.nodes) {
+    const auto theirs = deployed.find(node.name);
+    if (theirs == deployed.end())
+      return refuse(node.name + " is not a node of the cluster yet", next);
+    const auto patch =
+        nlohmann::json::diff(without_contents(theirs->second), without_contents(wanted));
+    if (!patch.empty())
+      return refuse(fmt::format("this is more than a small change: {} differs on {}",
+                                patch.front().value("path", "").substr(1), node.name),
+                    next);
+  }
+  return {};
+}
 
 model::Result<SitePlan> plan_site(const model::SiteRun& run) {
   for (const auto check : {check_obstacles, check_not_moved, check_stack, check_data})

@@ -55,4 +55,10 @@ struct RestartTurns {
 [[nodiscard]] RestartTurns restart_turns(const std::vector<model::PendingRestart>& pending,
                                          const std::string& primary, bool primary_may_restart);
 
+/// Whether apply.yml can bring the nodes in line: the inventory differs from what is `deployed`
+/// only in users, databases, extensions, parameters and access rules. The descriptions are by node
+/// name.
+[[nodiscard]] model::Result<void> is_small_change(
+    const model::Cluster& wanted, const std::map<std::string, model::Cluster>& deployed);
+
 }  // namespace pgmahout::decide

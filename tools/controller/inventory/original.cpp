@@ -24,7 +24,12 @@ model::Result<void> check_apart(const model::Cluster& original, const model::Clu
   if (!copy.vip.empty() && copy.vip == original.vip)
     return cannot_copy("both inventories have the virtual IP " + copy.vip,
                        "give the copy another pgmahout_vip");
-  if (copy.name == original.name && copy.backup.target == original.backup.target)
+  const auto is_originals = [&](const std::string& target) {
+    return !target.empty() &&
+           (target == original.backup.target || target == original.second_repository.target);
+  };
+  if (copy.name == original.name &&
+      (is_originals(copy.backup.target) || is_originals(copy.second_repository.target)))
     return cannot_copy("the copy would write into the original's repository",
                        "give it another pgmahout_cluster_name or pgmahout_backup_target");
   if (copy.postgresql.superuser_password.reveal() ==

@@ -67,6 +67,7 @@ struct NodeUpdate {
   bool pgmahout = false;
   bool proxy = false;
   bool pooler = false;
+  bool host = false;  ///< it reboots
 };
 
 /// New packages for a cluster: the nodes in their order, the primary last.

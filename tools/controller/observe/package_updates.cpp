@@ -115,14 +115,15 @@ constexpr std::array kPackageKeys{
 
 }  // namespace
 
-ports::Command package_question(const model::Cluster& cluster, const model::Node& node) {
+ports::Command package_question(const model::Cluster& cluster, const model::Node& node,
+                                bool of_system) {
   const auto layout = model::layout_of(cluster, node);
   return root_script(
       std::string(scripts::describe_packages()),
       {std::to_string(cluster.postgresql.version.major_number), layout.postgresql_service,
        layout.arbiter_service, layout.guard_service, layout.heal_service,
        model::traits_of(cluster).package, cluster.proxy.wanted ? layout.proxy_service : "-",
-       cluster.pooler.wanted ? layout.pooler_service : "-"});
+       cluster.pooler.wanted ? layout.pooler_service : "-", of_system ? "system" : "servers"});
 }
 
 PackageReport read_package_report(std::string_view output) {

@@ -79,6 +79,7 @@ std::vector<std::string> restarts_of(const model::Update& update, const model::N
   if (node.pgmahout) services.emplace_back("pgmahout");
   if (node.proxy) services.emplace_back("haproxy");
   if (node.pooler) services.emplace_back("pgbouncer");
+  if (node.host) services.emplace_back("host");
   return services;
 }
 

@@ -64,6 +64,8 @@ std::string head(const ClusterStatus& status) {
   if (!status.last_backup.empty()) text += "last backup: " + status.last_backup + "\n";
   if (!status.last_test_restore.empty())
     text += "last test restore: " + status.last_test_restore + "\n";
+  if (!status.second_repository.empty())
+    text += "second repository: " + status.second_repository + "\n";
   return text;
 }
 

@@ -19,8 +19,8 @@ constexpr std::array kVerdicts{Verdict::ok, Verdict::skipped, Verdict::warn, Ver
 std::string check_text(const model::CheckResult& check, std::size_t id_width,
                        const TextStyle& style) {
   constexpr std::size_t kMargin = 11;  // the longest verdict and two blanks
-  Entry entry{
-      .mark = mark_of(check.verdict), .label = check.id, .what = check.title, .next = check.remedy};
+  Entry entry{.mark = mark_of(check.verdict), .label = check.id, .what = check.title};
+  if (check.verdict != Verdict::skipped) entry.next = check.remedy;
   entry.label.resize(id_width + 2, ' ');
   if (check.verdict != Verdict::ok) entry.evidence = check.evidence;
   return entry_text(entry, kMargin, style);

@@ -1,10 +1,10 @@
 #!/bin/sh
 # Arguments: PostgreSQL's major version, then the units of PostgreSQL, the arbiter, the guard and
 # the repair service, then the manager's package, then the units of HAProxy and PgBouncer, or "-" for one
-# that is not ours. It prints one "key=value" per line.
+# that is not ours. With "system" last, the changes are those of all packages. It prints one "key=value" per line.
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
-major=$1 manager=$6 proxy=$7 pooler=$8
+major=$1 manager=$6 proxy=$7 pooler=$8 scope=${9-}
 say() { printf '%s=%s\n' "$1" "$(printf '%s' "$2" | tr '\n\t' '  ')"; }
 
 # The installed packages of PostgreSQL, its extensions, the cluster manager, the proxies and pgmahout.
@@ -83,9 +83,11 @@ changes() {
   error=$(grep -E '^(E:|W: (Failed|GPG|An error))' "$work/said" | head -n 2)
   [ -z "$error" ] || say source_error "$error"
   names=$(installed | sed -n 's/^installed=\([^ ]*\) .*/\1/p' | grep -v '^pgmahout')
-  # shellcheck disable=SC2086 # the names must be split
-  apt-get "$@" --simulate --no-install-recommends --allow-change-held-packages --only-upgrade \
-    install $names >"$work/said" 2>&1 || say apt_error "$(grep '^E:' "$work/said" | head -n 2)"
+  order="--allow-change-held-packages --only-upgrade install $names"
+  [ "$scope" != system ] || order='--with-new-pkgs upgrade'
+  # shellcheck disable=SC2086 # the words must be split
+  apt-get "$@" --simulate --no-install-recommends $order >"$work/said" 2>&1 ||
+    say apt_error "$(grep '^E:' "$work/said" | head -n 2)"
   sed -n 's/^\(Inst\|Remv\) /change=\1 /p' "$work/said"
   changed=$(sed -n 's/^Inst \([^ ]*\) .*/\1/p' "$work/said")
   # shellcheck disable=SC2086

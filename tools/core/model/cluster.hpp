@@ -144,6 +144,8 @@ struct Database {
   std::string locale;         ///< LC_COLLATE and LC_CTYPE; empty: the template's
   std::string encoding;       ///< empty: the locale's, or the template's
   std::string template_name;  ///< empty: template1, or template0 where locale or encoding need it
+  std::vector<std::string> readers;  ///< roles that may read all its tables
+  std::vector<std::string> writers;  ///< and those that may also change their rows
 };
 
 struct Extension {
@@ -299,9 +301,23 @@ struct Backup {
   std::string test_directory;  ///< empty: beside the data
   int test_mb_per_second = 0;  ///< 0: no limit
 
+  bool is_second = false;  ///< see model/repositories.hpp
+
   [[nodiscard]] bool wanted() const { return !target.empty(); }
+  /// Ends the names of this repository's files, directories and units.
+  [[nodiscard]] std::string suffix() const { return is_second ? "-second" : ""; }
   /// The days with a backup of either kind, as in a Schedule.
   [[nodiscard]] unsigned days() const { return static_cast<unsigned>(full.days | difference.days); }
+};
+
+/// A further repository. It has the schedule and the passphrase of the first.
+struct SecondRepository {
+  std::string target;  ///< empty: there is none
+  std::string region;
+  std::string authorities;
+  Secret key;
+  Secret secret;
+  int keep_days = 0;
 };
 
 /// The validated inventory, with all defaults filled in.
@@ -333,6 +349,7 @@ struct Cluster {
   Entrance entrance;
   Monitoring monitoring;
   Backup backup;
+  SecondRepository second_repository;
   Proxmox proxmox;
   Kubernetes kubernetes;
   std::vector<Node> nodes;  ///< by id

@@ -100,6 +100,7 @@ struct ClusterStatus {
   std::vector<NodeStatus> nodes;
   std::vector<Finding> findings;  ///< the worst first
   std::optional<ChangeNote> last_change;
+  std::string second_repository;      ///< its last backup and test restore; empty: there is none
   std::string last_test_restore;      ///< result and time of the last test restore; empty: none
   std::string last_backup;            ///< kind and time, or "none yet"; empty: no repository
   std::string manager = "Pgpool-II";  ///< see StackTraits

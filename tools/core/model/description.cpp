@@ -144,6 +144,11 @@ void stored_fields(Backup& backup, auto& visit) {
   visit.optional("test_mb_per_second", backup.test_mb_per_second, backup.test_mb_per_second > 0);
 }
 
+void stored_fields(SecondRepository& repository, auto& visit) {
+  visit("target", repository.target);
+  visit("keep_days", repository.keep_days);
+}
+
 void stored_fields(Monitoring& monitoring, auto& visit) {
   visit("kind", monitoring.kind);
   visit("network", monitoring.network);
@@ -244,6 +249,8 @@ void stored_fields(Cluster& cluster, auto& visit) {
   visit.optional("kubernetes_networks", cluster.kubernetes.networks,
                  !cluster.kubernetes.networks.empty());
   visit.optional("backup", cluster.backup, cluster.backup.wanted());
+  visit.optional("second_repository", cluster.second_repository,
+                 !cluster.second_repository.target.empty());
   visit.optional("monitoring", cluster.monitoring, cluster.monitoring.wanted());
 }
 

@@ -62,9 +62,10 @@ void add_patroni(Layout& layout) {
 // Prometheus would not fit into its memory.
 void leave_out_for_witness(Layout& layout) {
   if (layout.manager_service == layout.postgresql_service) layout.manager_service.clear();
-  for (auto* unit : {&layout.postgresql_service, &layout.archive_service, &layout.backup_service,
-                     &layout.postgres_exporter_service, &layout.prometheus_service,
-                     &layout.alertmanager_service})
+  for (auto* unit :
+       {&layout.postgresql_service, &layout.archive_service, &layout.second_archive_service,
+        &layout.backup_service, &layout.postgres_exporter_service, &layout.prometheus_service,
+        &layout.alertmanager_service})
     unit->clear();
 }
 
@@ -83,7 +84,13 @@ Layout layout_of(const Cluster& cluster, const Node& node) {
   return layout;
 }
 
-std::string backup_options(const Layout& layout) { return layout.etc + "/pgbackrest.conf"; }
+std::string backup_options(const Layout& layout, const Backup& backup) {
+  return layout.etc + "/pgbackrest" + backup.suffix() + ".conf";
+}
+
+std::string backup_locks(const Layout& layout, const Backup& backup) {
+  return layout.state + "/pgbackrest" + backup.suffix();
+}
 
 std::string authorities_file(const Cluster& cluster, const Layout& layout) {
   return cluster.tls.mode == TlsMode::required ? layout.tls + kAuthoritiesFile : "";

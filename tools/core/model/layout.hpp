@@ -35,8 +35,9 @@ struct Layout {
   std::string pooler_service = "pgmahout-pooler";      ///< unit of PgBouncer
   std::string pooler_socket = "/run/pgmahout-pooler";  ///< directory of its console's socket
   std::string archive_service = "pgmahout-archive";    ///< unit that pushes WAL to the repository
-  std::string backup_service = "pgmahout-backup";      ///< unit and timer of backups
-  std::string metrics_service = "pgmahout-metrics";    ///< unit that writes the node's metrics
+  std::string second_archive_service = "pgmahout-archive-second";
+  std::string backup_service = "pgmahout-backup";           ///< unit and timer of backups
+  std::string metrics_service = "pgmahout-metrics";         ///< unit that writes the node's metrics
   std::string metrics_directory = "/run/pgmahout-metrics";  ///< their files, in memory
   std::string node_exporter_service = "pgmahout-node-exporter";
   std::string postgres_exporter_service = "pgmahout-postgres-exporter";
@@ -56,7 +57,10 @@ struct Layout {
 };
 
 /// The path of pgBackRest's configuration on the node. The file contains secrets.
-[[nodiscard]] std::string backup_options(const Layout& layout);
+[[nodiscard]] std::string backup_options(const Layout& layout, const Backup& backup);
+
+/// The directory of its locks and drafts.
+[[nodiscard]] std::string backup_locks(const Layout& layout, const Backup& backup);
 
 /// The command that prints the loaded firewall rules for the internal ports. It needs root.
 [[nodiscard]] inline std::vector<std::string> show_internal_rules() {

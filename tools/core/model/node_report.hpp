@@ -150,6 +150,11 @@ inline constexpr const char* kEntranceTrouble = "entrance";
 inline constexpr const char* kLookupTrouble = "lookup";
 inline constexpr const char* kSlotsTrouble = "slots";
 inline constexpr const char* kWitnessTrouble = "witness";
+inline constexpr const char* kSortingTrouble =
+    "sorting";  ///< a standby's differs from the primary's
+inline constexpr const char* kIndexesTrouble =
+    "indexes";  ///< a primary's differs from its indexes'
+inline constexpr const char* kRebootTrouble = "reboot";
 
 /// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {
@@ -167,7 +172,9 @@ struct NodeReport {
   std::optional<std::int64_t> certificate_days;  ///< until PostgreSQL's expires; none: it has none
   std::optional<BackupNote> backup;              ///< none: the cluster has no repository
   std::optional<TestRestoreNote> test_restore;   ///< none: no test restore yet
-  std::optional<PendingRestore> going_back;      ///< none: no restore in progress
+  std::optional<BackupNote> second_backup;       ///< the same two for the other repository
+  std::optional<TestRestoreNote> second_test_restore;
+  std::optional<PendingRestore> going_back;  ///< none: no restore in progress
   std::optional<int> pool_free;  ///< clients that Pgpool-II can still take; none: it does not run
   std::vector<std::string> keeps_out;           ///< why this sshd would reject the nodes' user
   std::map<std::string, std::string> settings;  ///< see deployed_settings; older nodes report none

@@ -52,6 +52,8 @@ struct ServerState {
 
   /// It has restarted, and is at work on WAL of its own disk. That may reach beyond position().
   bool hides_its_end = false;
+  /// Its libraries may sort text differently from the primary's. Only a person may promote it.
+  bool sorts_otherwise = false;
 
   /// Whether it would make a good primary, as far as its own node knows.
   [[nodiscard]] bool is_sound() const { return !is_shut_in && !is_damaged; }

@@ -374,6 +374,8 @@ std::vector<Secret> secrets_of(const Cluster& cluster) {
                           cluster.backup.copy_key,
                           cluster.backup.copy_secret,
                           cluster.backup.passphrase,
+                          cluster.second_repository.key,
+                          cluster.second_repository.secret,
                           cluster.proxmox.token};
   for (const auto& user : cluster.postgresql.users) {
     all.push_back(user.password);

@@ -36,7 +36,7 @@ struct Free {
 using Bio = std::unique_ptr<BIO, Free<BIO_free_all>>;
 using Key = std::unique_ptr<EVP_PKEY, Free<EVP_PKEY_free>>;
 using Certificate = std::unique_ptr<X509, Free<X509_free>>;
-using Extension = std::unique_ptr<X509_EXTENSION, Free<X509_EXTENSION_free>>;
+using X509Extension = std::unique_ptr<X509_EXTENSION, Free<X509_EXTENSION_free>>;
 using Store = std::unique_ptr<X509_STORE, Free<X509_STORE_free>>;
 using StoreContext = std::unique_ptr<X509_STORE_CTX, Free<X509_STORE_CTX_free>>;
 
@@ -145,7 +145,7 @@ bool add_extensions(X509* certificate, X509* issuer, const Draft& draft) {
   X509V3_CTX context{};
   X509V3_set_ctx(&context, issuer, certificate, nullptr, nullptr, 0);
   return std::ranges::all_of(draft.extensions, [&](const auto& wanted) {
-    const Extension extension(
+    const X509Extension extension(
         X509V3_EXT_conf_nid(nullptr, &context, wanted.first, wanted.second.c_str()));
     return extension && X509_add_ext(certificate, extension.get(), -1) == 1;
   });

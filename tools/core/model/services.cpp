@@ -21,6 +21,9 @@ struct ServiceRow {
 bool has_proxy(const Cluster& cluster) { return cluster.proxy.wanted; }
 bool has_pooler(const Cluster& cluster) { return cluster.pooler.wanted; }
 bool has_backups(const Cluster& cluster) { return cluster.backup.wanted(); }
+bool has_second_repository(const Cluster& cluster) {
+  return !cluster.second_repository.target.empty();
+}
 bool has_exporters(const Cluster& cluster) { return cluster.monitoring.wanted(); }
 bool has_prometheus(const Cluster& cluster) { return cluster.monitoring.has_prometheus(); }
 
@@ -75,6 +78,7 @@ constexpr std::array kServices{
     ServiceRow{&Layout::proxy_service, has_proxy, proxy_ports},
     ServiceRow{&Layout::pooler_service, has_pooler, pooler_ports},
     ServiceRow{&Layout::archive_service, has_backups},
+    ServiceRow{&Layout::second_archive_service, has_second_repository},
     ServiceRow{&Layout::metrics_service, has_exporters},
     ServiceRow{&Layout::node_exporter_service, has_exporters, node_exporter_ports},
     ServiceRow{&Layout::postgres_exporter_service, has_exporters, postgres_exporter_ports},

@@ -48,6 +48,8 @@ void each_later_part(Report& report, const Visit& visit) {
   visit("certificate_days", report.certificate_days);
   visit("backup", report.backup);
   visit("trial", report.test_restore);
+  visit("second_backup", report.second_backup);
+  visit("second_trial", report.second_test_restore);
   visit("going_back", report.going_back);
   visit("pool_free", report.pool_free);
   visit("rejects", report.rejects);

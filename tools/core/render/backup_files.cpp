@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "model/repositories.hpp"
 #include "render/parameters.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
@@ -11,8 +12,11 @@ namespace pgmahout::render {
 
 namespace {
 
-constexpr const char* kAuthorities = "/backup-ca.crt";
 constexpr const char* kLoginToHost = "/ssh_to_backups";
+
+std::string store_authorities_file(const Subject& subject) {
+  return subject.layout.etc + "/backup-ca" + subject.cluster.backup.suffix() + ".crt";
+}
 
 // Options for every kind of repository.
 std::vector<Parameter> usual_options(const model::Backup& backup) {
@@ -52,7 +56,7 @@ std::vector<Parameter> place_options(const Subject& subject) {
       {"repo1-s3-key", backup.key.reveal()},
       {"repo1-s3-key-secret", backup.secret.reveal()}};
   if (!backup.authorities.empty())
-    options.push_back({"repo1-storage-ca-file", subject.layout.etc + kAuthorities});
+    options.push_back({"repo1-storage-ca-file", store_authorities_file(subject)});
   return options;
 }
 
@@ -76,16 +80,17 @@ model::Result<std::string> options_text(std::vector<Parameter> options,
 Files options_file(const Subject& subject) {
   auto options = place_options(subject);
   options.push_back({"repo1-cipher-pass", subject.cluster.backup.passphrase.reveal()});
-  options.push_back({"lock-path", subject.layout.state + "/pgbackrest"});
+  options.push_back({"lock-path", model::backup_locks(subject.layout, subject.cluster.backup)});
   const auto text = options_text(std::move(options), subject.cluster.backup);
   if (!text) return std::unexpected(text.error());
-  return std::vector{RenderedFile{.stage = Stage::backup,
-                                  .destination = model::backup_options(subject.layout),
-                                  .group = "postgres",
-                                  .mode = "0640",
-                                  .content = *text,
-                                  .secret = true,
-                                  .on_change = OnChange::prepare_backups}};
+  return std::vector{
+      RenderedFile{.stage = Stage::backup,
+                   .destination = model::backup_options(subject.layout, subject.cluster.backup),
+                   .group = "postgres",
+                   .mode = "0640",
+                   .content = *text,
+                   .secret = true,
+                   .on_change = OnChange::prepare_backups}};
 }
 
 // Quotes each value as one shell word.
@@ -121,14 +126,17 @@ Files login(const Subject& subject) {
 
 model::Result<TemplateData> words_of_host(const Subject& subject, const std::string& etc) {
   const auto& postgresql = subject.cluster.postgresql;
-  auto words = words_of({{"etc", etc},
-                         {"key", etc + "/id_ed25519"},
-                         {"known_hosts", etc + "/known_hosts"},
-                         {"data", postgresql.data_directory},
-                         {"port", std::to_string(postgresql.port)},
-                         {"socket", subject.layout.postgresql_socket},
-                         {"superuser", model::kNodeRole}});
+  auto words =
+      words_of({{"etc", etc},
+                {"key", etc + "/id_ed25519"},
+                {"known_hosts", etc + "/known_hosts"},
+                {"data", postgresql.data_directory},
+                {"port", std::to_string(postgresql.port)},
+                {"socket", subject.layout.postgresql_socket},
+                {"superuser", model::kNodeRole},
+                {"options", model::backup_options(subject.layout, subject.cluster.backup)}});
   if (!words) return words;
+  words->set("is_second", subject.cluster.backup.is_second);
   TemplateData nodes(TemplateData::type::list);
   for (const auto& node : subject.cluster.servers()) {
     auto row = words_of({{"name", node.name},
@@ -150,14 +158,16 @@ Files units(const Subject& subject) {
   const auto place = quote_systemd_value(given.empty() ? cluster.postgresql.data_directory : given);
   for (const auto* word : {&archive, &target, &place})
     if (!*word) return std::unexpected(word->error());
+  const std::string backups = layout.backup_service + cluster.backup.suffix();
   std::vector<RenderedFile> files;
   for (const auto& [unit, template_name] :
-       {std::pair(layout.archive_service + ".service", "archive.service"),
-        std::pair(layout.backup_service + ".service", "backup.service"),
-        std::pair(layout.backup_service + "-test.service", "backup_test.service"),
-        std::pair(layout.backup_service + ".timer", "backup.timer")}) {
+       {std::pair(layout.archive_service + cluster.backup.suffix() + ".service", "archive.service"),
+        std::pair(backups + ".service", "backup.service"),
+        std::pair(backups + "-test.service", "backup_test.service"),
+        std::pair(backups + ".timer", "backup.timer")}) {
     TemplateData data;
-    data.set("program", layout.libexec + "/backup");
+    data.set("program", layout.libexec +
+                            (cluster.backup.is_second ? "/backup --repository second" : "/backup"));
     data.set("mounts", *archive + " " + *target);
     data.set("place", *place);
     data.set("is_paced", cluster.backup.test_mb_per_second > 0);
@@ -171,24 +181,33 @@ Files units(const Subject& subject) {
   return files;
 }
 
+Files store_authorities(const Subject& subject) {
+  if (subject.cluster.backup.authorities.empty()) return {};
+  return std::vector{RenderedFile{.stage = Stage::backup,
+                                  .destination = store_authorities_file(subject),
+                                  .content = subject.cluster.backup.authorities}};
+}
+
 }  // namespace
 
+// Both repositories may have the same way to the primary.
 Files backup(const Subject& subject) {
   std::vector<RenderedFile> all;
-  if (!subject.cluster.backup.wanted()) return all;
-  for (const auto& build : {options_file, login, units}) {
-    auto files = build(subject);
-    if (!files) return files;
-    std::ranges::move(*files, std::back_inserter(all));
-  }
-  if (!subject.cluster.backup.authorities.empty())
-    all.push_back({.stage = Stage::backup,
-                   .destination = subject.layout.etc + kAuthorities,
-                   .content = subject.cluster.backup.authorities});
+  for (const auto& cluster : model::by_repository(subject.cluster))
+    for (const auto& build : {options_file, login, units, store_authorities}) {
+      auto files = build({cluster, subject.node, subject.layout});
+      if (!files) return files;
+      for (auto& file : *files)
+        if (std::ranges::count(all, file.destination, &RenderedFile::destination) == 0)
+          all.push_back(std::move(file));
+    }
   return all;
 }
 
-model::Result<std::optional<BackupHostFiles>> render_backup_host(const model::Cluster& cluster) {
+model::Result<std::optional<BackupHostFiles>> render_backup_host(const model::Cluster& whole) {
+  const auto cluster = settings::parse_backup_host(whole.backup.target)
+                           ? whole
+                           : model::with_second_repository(whole);
   const auto host = settings::parse_backup_host(cluster.backup.target);
   if (!host) return std::nullopt;
   const auto layout = model::layout_of(cluster, cluster.nodes.front());

@@ -1,6 +1,7 @@
 #include "render/manifest.hpp"
 
 #include "model/description.hpp"
+#include "model/extensions.hpp"
 #include "model/layout.hpp"
 #include "model/logical_slots.hpp"
 #include "model/names.hpp"
@@ -16,7 +17,7 @@ namespace {
 
 using nlohmann::json;
 
-json extension_packages(const model::Cluster& cluster, const model::Node& node) {
+json slot_packages(const model::Cluster& cluster, const model::Node& node) {
   if (model::slot_copier(cluster) != model::SlotCopier::extension ||
       cluster.repository != model::Repository::pgdg)
     return json::array();
@@ -102,6 +103,8 @@ json databases(const model::Cluster& cluster) {
     if (!database.locale.empty()) entry["locale"] = database.locale;
     if (!database.encoding.empty()) entry["encoding"] = database.encoding;
     if (!database.template_name.empty()) entry["template"] = database.template_name;
+    if (!database.readers.empty()) entry["readers"] = database.readers;
+    if (!database.writers.empty()) entry["writers"] = database.writers;
     list.push_back(std::move(entry));
   }
   return list;
@@ -109,8 +112,10 @@ json databases(const model::Cluster& cluster) {
 
 json extensions(const model::Cluster& cluster) {
   json list = json::array();
-  for (const auto& extension : extensions_of(cluster))
+  for (const auto& extension : extensions_of(cluster)) {
     list.push_back({{"name", extension.name}, {"database", extension.database}});
+    if (model::needs_preloading(extension.name)) list.back()["preloaded"] = true;
+  }
   return list;
 }
 
@@ -149,7 +154,10 @@ json to_json(const model::Cluster& cluster, const std::vector<RenderedHost>& hos
     auto layout = to_json(model::layout_of(cluster, *host.node));
     layout["session_options"] = settings::session_options(cluster);
     layout["node_role"] = model::kNodeRole;
-    layout["extension_packages"] = extension_packages(cluster, *host.node);
+    layout["extension_packages"] = slot_packages(cluster, *host.node);
+    layout["packages_by_control_file"] = json::object();
+    for (const auto& package : model::extension_packages(cluster, *host.node))
+      layout["packages_by_control_file"][package.control_file] = package.name;
     by_name[host.node->name] = {
         {"layout", std::move(layout)}, {"node", std::move(node)}, {"files", std::move(files)}};
   }

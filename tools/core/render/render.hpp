@@ -90,7 +90,7 @@ struct BackupHostFiles {
 
 /// nullopt if the repository is not on a backup host.
 [[nodiscard]] model::Result<std::optional<BackupHostFiles>> render_backup_host(
-    const model::Cluster& cluster);
+    const model::Cluster& whole);
 
 /// pgBackRest's options for reading the backups of `original` on another cluster's node. Secret.
 /// They name no file, so the node adds its certificate authorities.

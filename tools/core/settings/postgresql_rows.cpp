@@ -1,6 +1,7 @@
 #include <array>
 #include <filesystem>
 
+#include "model/extensions.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -227,14 +228,18 @@ constexpr std::array kContentRows{
             .doc = "Databases to create: mappings of name and owner (default: the superuser), and "
                    "optionally locale (such as de_DE.UTF-8; generated on every node), encoding and "
                    "template. The last three apply only at creation; an existing database is not "
-                   "changed."},
+                   "changed. readers and writers list the roles that may read, or also change, the "
+                   "rows of all its tables."},
     Setting{.key = "pgmahout_extensions",
             .scope = Scope::cluster,
             .type = ExtensionsType{[](Target& t, std::vector<model::Extension> v) {
-              t.cluster->postgresql.extensions = std::move(v);
+              auto& postgresql = t.cluster->postgresql;
+              postgresql.settings = model::with_extensions(std::move(postgresql.settings), v);
+              postgresql.extensions = std::move(v);
             }},
             .default_text = "[]",
-            .doc = "Extensions to create: mappings of name and database. pgpool_recovery is always "
+            .doc = "Extensions to create: mappings of name and database. Well-known ones also get "
+                   "their package, and are preloaded if they need that. pgpool_recovery is always "
                    "created."},
 };
 

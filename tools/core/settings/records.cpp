@@ -174,15 +174,17 @@ model::DatabaseUser read_user(const Value::Map& map, const Place& place, Complai
 }
 
 model::Database read_database(const Value::Map& map, const Place& place, Complaints& complaints) {
-  constexpr std::array<std::string_view, 5> kFields{"name", "owner", "locale", "encoding",
-                                                    "template"};
+  constexpr std::array<std::string_view, 7> kFields{"name",     "owner",   "locale", "encoding",
+                                                    "template", "readers", "writers"};
   Record record(map, place, complaints);
   record.allow(kFields);
   model::Database database{.name = record.role("name", true),
                            .owner = record.role("owner", false),
                            .locale = record.locale("locale"),
                            .encoding = record.encoding("encoding"),
-                           .template_name = record.role("template", false)};
+                           .template_name = record.role("template", false),
+                           .readers = record.words("readers"),
+                           .writers = record.words("writers")};
   check_contents(database, record);
   return database;
 }

@@ -6,6 +6,7 @@
 #include "node/observe/server.hpp"
 #include "observe/report_json.hpp"
 #include "ports/agent/client.hpp"
+#include "ports/agent/wire.hpp"
 
 namespace pgmahout::act {
 
@@ -38,6 +39,7 @@ model::Result<model::ServerState> state_of_witness(const model::Result<nlohmann:
 model::Result<nlohmann::json> ask_agent(const Context& context, const model::Node& node,
                                         nlohmann::json request,
                                         const agent::OnProgress& on_progress) {
+  if (context.cluster.backup.is_second) request[agent::kSecondRepositoryField] = true;
   agent::Client client(context.shell, {context.layout.libexec + "/node"});
   return client.call(agent_of(context, node), std::move(request), context.deadline, on_progress);
 }

@@ -33,6 +33,8 @@ std::vector<const char*> watched_topics(const Context& context) {
       std::pair{model::kLockedTrouble, has_server},
       std::pair{model::kClientsLockedTrouble, has_server},
       std::pair{model::kPagesTrouble, has_server},
+      std::pair{model::kSortingTrouble, has_server},
+      std::pair{model::kIndexesTrouble, has_server},
       std::pair{model::kStuckTrouble, has_server},
       std::pair{model::kRoomTrouble, has_server},
       std::pair{model::kSmallPagesTrouble, has_server},

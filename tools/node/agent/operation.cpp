@@ -21,8 +21,9 @@ constexpr std::array<std::string_view, 1> kMarkFields{"name"};
 constexpr std::array<std::string_view, 3> kNoteMarkFields{"name", "lsn", "at"};
 constexpr std::array<std::string_view, 3> kGivenUpFields{"cluster", "source", "source_ca"};
 constexpr std::array<std::string_view, 2> kLastWalFields{"unclean", "may_lose"};
-constexpr std::array<std::string_view, 7> kCloneFields{
-    "primary", "replace", "start", "max_rate", "dry_run", "from_backups", "discard_first"};
+constexpr std::array<std::string_view, 8> kCloneFields{
+    "primary", "replace",      "start",         "max_rate",
+    "dry_run", "from_backups", "discard_first", "allow_other_sorting"};
 constexpr std::array<std::string_view, 1> kEvidenceFields{"files"};
 constexpr std::array<std::string_view, 1> kFactsFields{"address"};
 constexpr std::array<std::string_view, 3> kFailoverFields{"lost", "to", "allow_data_loss"};
@@ -34,6 +35,7 @@ constexpr std::array<std::string_view, 2> kPauseFields{"reason", "owner"};
 constexpr std::array<std::string_view, 1> kProbeWriteFields{"password"};
 constexpr std::array<std::string_view, 1> kProbeReadFields{"transaction"};
 constexpr std::array<std::string_view, 3> kRejoinFields{"primary", "dry_run", "by_hand"};
+constexpr std::array<std::string_view, 1> kReindexFields{"dry_run"};
 constexpr std::array<std::string_view, 1> kRestartFields{"primary"};
 constexpr std::array<std::string_view, 4> kSwitchoverFields{"from", "to", "asked_by",
                                                             "end_transactions"};
@@ -66,7 +68,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 65> kOperations{{
+constexpr std::array<Operation, 67> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -98,6 +100,8 @@ constexpr std::array<Operation, 65> kOperations{{
     {"pooler-release", Caller::node, {}, kLinksTime, pooler_release},
     {"probe-read", Caller::controller, kProbeReadFields, kProbeTime, probe_read},
     {"probe-write", Caller::controller, kProbeWriteFields, kProbeTime, probe_write},
+    {"queries", Caller::controller, {}, kInspectTime, queries},
+    {"reindex", Caller::controller, kReindexFields, kBackupTime, reindex},
     {"rehearse", Caller::node, {}, kProbeTime, rehearse},
     {"rejoin", Caller::node, kRejoinFields, kRejoinTime, rejoin},
     {"release", Caller::node, kUnfenceFields, kFenceTime, release},

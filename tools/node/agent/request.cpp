@@ -58,7 +58,9 @@ ports::Duration Request::deadline(ports::Duration otherwise) const {
 
 model::Result<void> Request::allow_only(std::span<const std::string_view> fields) const {
   for (const auto& [name, value] : json_.items()) {
-    if (name == "version" || name == "operation" || name == "deadline" || name == "job") continue;
+    if (name == "version" || name == "operation" || name == "deadline" || name == "job" ||
+        name == kSecondRepositoryField)
+      continue;
     if (std::ranges::find(fields, std::string_view(name)) == fields.end())
       return invalid(fmt::format("operation {} has no field \"{}\"", operation_, name));
   }

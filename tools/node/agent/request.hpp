@@ -21,7 +21,8 @@ class Request {
 
   [[nodiscard]] const std::string& operation() const { return operation_; }
   [[nodiscard]] ports::Duration deadline(ports::Duration otherwise) const;
-  /// Refuses a request with any field besides version, operation, deadline, job and these.
+  /// Refuses a request with any field besides version, operation, deadline, job, the repository and
+  /// these.
   [[nodiscard]] model::Result<void> allow_only(std::span<const std::string_view> fields) const;
   [[nodiscard]] model::Result<bool> boolean(const char* field, bool otherwise) const;
   /// A string field; empty if absent.

@@ -142,7 +142,7 @@ model::Result<nlohmann::json> run_as_job(const Operation& operation, const Reque
   });
 }
 
-model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Caller caller,
+model::Result<nlohmann::json> answer(act::LocalNodeOptions options, Caller caller,
                                      spdlog::logger& log, ports::SignalStop& stop) {
   ports::SystemClock clock;
   const auto text = read_request(ports::Deadline(clock, kRequestTimeout, stop.token()));
@@ -151,6 +151,9 @@ model::Result<nlohmann::json> answer(const act::LocalNodeOptions& options, Calle
   if (!request) return std::unexpected(request.error());
   const auto operation = find_operation(*request, caller);
   if (!operation) return std::unexpected(operation.error());
+  const auto is_second = request->boolean(kSecondRepositoryField, false);
+  if (!is_second) return std::unexpected(is_second.error());
+  options.with_second_repository = *is_second;
   const auto here = act::LocalNode::open(options, log);
   if (!here) return std::unexpected(here.error());
   const auto place = take_place((*here)->context(ports::Deadline(clock, kRequestTimeout)));

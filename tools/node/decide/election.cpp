@@ -89,8 +89,9 @@ std::vector<int> best_first(Standbys standbys, const ElectionQuestion& question)
         static_cast<std::int64_t>(node->server->backlog() / model::kNotableBacklog);
     // All share one history, so the LSN comes first: a standby may know a timeline without having
     // its WAL. The rest breaks ties.
-    return std::tuple(position.lsn, position.timeline, node->server->is_sound(),
-                      is_proposed && question.is_wish, -backlog, is_proposed, -node->id);
+    const bool is_wished = is_proposed && question.is_wish;
+    return std::tuple(position.lsn, position.timeline, is_wished || !node->server->sorts_otherwise,
+                      node->server->is_sound(), is_wished, -backlog, is_proposed, -node->id);
   });
   std::vector<int> ids;
   for (const auto* node : standbys) ids.push_back(node->id);
@@ -140,6 +141,9 @@ Election choose_among(Standbys standbys, int answered, const ElectionQuestion& q
       question.replication.durability == model::Durability::required)
     return without_promotion(election, "it cannot be proven that nothing acknowledged is lost: " +
                                            election.verdict.reason);
+  const auto& first = **std::ranges::find(standbys, election.candidates.front(), &NodeState::id);
+  if (first.server->sorts_otherwise && !(question.is_wish && first.id == question.proposed_id))
+    return without_promotion(election, needs_consent(first.name));
   election.promote = true;
   election.reason = "it has the most WAL of the standbys that answered";
   return election;
@@ -208,6 +212,11 @@ model::LossVerdict judge_loss(const ElectionQuestion& question, const model::Wal
   if (!end || (end->timeline == best.timeline && verdict.loss == model::Loss::none)) return verdict;
   return {model::Loss::certain, "the old primary was shut down cleanly at " + to_string(end->lsn) +
                                     ", and the new one has only come to " + to_string(best.lsn)};
+}
+
+std::string needs_consent(const std::string& node) {
+  return node + " has the most WAL, but may sort text differently; pgmahout failover --to " + node +
+         " --allow-other-sorting promotes it";
 }
 
 Election elect(const ElectionQuestion& question) {

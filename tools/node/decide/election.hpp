@@ -49,8 +49,12 @@ struct Election {
 /// - Among standbys with the same WAL, one with far more of it to replay comes last.
 /// - A standby that still receives WAL counts as silent.
 /// - The witness counts as a standby, and is no candidate. A node that never leads does not count.
+/// - A standby that sorts text differently loses among equals, and wins only if a person names it.
 /// - Two newest timelines without a common history end the election.
 [[nodiscard]] Election elect(const ElectionQuestion& question);
+
+/// Why that standby, which sorts text differently, is not promoted, and how a person can do it.
+[[nodiscard]] std::string needs_consent(const std::string& node);
 
 /// Whether the best standby may lack an acknowledged commit. R of N standbys answered, and W
 /// confirmed each commit. If R + W > N, one of the R confirmed each, so the best of them has all.

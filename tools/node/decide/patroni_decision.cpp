@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "node/decide/election.hpp"
+
 namespace pgmahout::decide {
 
 namespace {
@@ -76,6 +78,19 @@ PromotionDecision unproven(Promotion action, std::string reason) {
   return {action, {model::Loss::unknown, std::move(reason)}};
 }
 
+// While it waits the other standbys follow it, and so one of them gets all its WAL.
+PromotionDecision leave_to_another(const PromotionQuestion& question,
+                                   const model::NodeState& self) {
+  for (const auto& node : question.seen.nodes)
+    if (node.is_candidate() && !node.server->sorts_otherwise &&
+        node.server->system_identifier == self.server->system_identifier &&
+        !has_more_wal(question, *self.server, *node.server))
+      return {Promotion::give_way,
+              {model::Loss::unknown, self.name + " may sort text differently"},
+              node.name};
+  return unproven(Promotion::wait, needs_consent(self.name));
+}
+
 }  // namespace
 
 bool lease_ends_early(const LeaseQuestion& question) {
@@ -96,7 +111,7 @@ std::string sounder_candidate(const model::Observation& seen, int self) {
   const auto& own = seen.at(self).server;
   if (!own) return "";
   const auto is_better = [&](const model::ServerState& other) {
-    return other.is_sound() &&
+    return other.is_sound() && !other.sorts_otherwise &&
            (!own->is_sound() || other.backlog() + model::kNotableBacklog <= own->backlog());
   };
   for (const auto& node : seen.nodes)
@@ -114,6 +129,7 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
     if (node.id != self.id && node.server && (node.accepts_writes() || node.server->promoting))
       return unproven(question.waited ? Promotion::give_way : Promotion::wait,
                       node.name + " accepts writes");
+  if (self.server->sorts_otherwise && !question.is_wish) return leave_to_another(question, self);
   // A receiver could take another timeline after this look, and the stored line would miss it.
   const bool stands_still = has_left_for(*self.server, self.name);
   std::string proof = "replication is asynchronous";

@@ -48,6 +48,7 @@ struct PromotionQuestion {
   bool all_known = false;        ///< every server answers, or its host says that it is stopped
   bool waited = false;           ///< a primary that is cut off has stopped itself by now
   std::optional<Line> line;      ///< nothing: every timeline counts
+  bool is_wish = false;          ///< a person has named this node, so it may sort text differently
 };
 
 enum class Promotion : std::uint8_t { open, wait, give_way };

@@ -83,7 +83,8 @@ SELECT in_recovery,
             THEN NOT EXISTS (
               SELECT FROM pg_stat_activity WHERE backend_type = 'startup' AND wait_event
                      IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream', 'RecoveryWalAll'))
-       END AS hides_its_end
+       END AS hides_its_end,
+       (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-sorting', true)).size > 0 AS sorts_otherwise
   FROM state)";
 
 // Also parses LSNs and similar values, and remembers the first malformed cell.
@@ -168,6 +169,7 @@ model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   state.is_shut_in = row.flag();
   state.is_damaged = row.flag();
   state.hides_its_end = row.flag();
+  state.sorts_otherwise = row.flag();
   if (row.failure()) return std::unexpected(*row.failure());
   return state;
 }

@@ -9,6 +9,12 @@
 
 namespace pgmahout::observe {
 
+/// A query for the databases that admit sessions. A session in a template would block CREATE
+/// DATABASE.
+inline constexpr const char* kOpenDatabases =
+    "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND NOT "
+    "datistemplate ORDER BY 1";
+
 /// Reads the cells of one row in order; NULL is the empty text, 0 or false.
 class RowReader {
  public:

@@ -1,6 +1,7 @@
 #include <array>
 #include <string_view>
 
+#include "model/repositories.hpp"
 #include "node/act/backup/archiver.hpp"
 #include "node/act/backup/aside.hpp"
 #include "node/act/backup/make_backup.hpp"
@@ -44,7 +45,7 @@ model::Result<void> archive(const act::Context& context) {
 
 // Run by site.yml: checks that the repository is usable before anything relies on it. A standby
 // only lists what the primary has created there.
-model::Result<void> prepare(const act::Context& context) {
+model::Result<void> prepare_one(const act::Context& context) {
   const auto in_time = [&] { return context.deadline.within(kRepositorySetupTimeout); };
   auto backups = act::backups_of(context);
   const auto server = observe::ask_server(context.sql, act::local_superuser(context), in_time());
@@ -57,6 +58,16 @@ model::Result<void> prepare(const act::Context& context) {
       [&](const std::string& step) { context.log.info("{}", step); });
   if (done) done = backups.prepare(cluster, in_time());
   return done ? model::without_value(backups.list(cluster, in_time())) : done;
+}
+
+model::Result<void> prepare(const act::Context& context) {
+  auto done = prepare_one(context);
+  for (const auto& other : model::by_other_repository(context.cluster)) {
+    if (!done) break;
+    done = prepare_one(act::with_cluster(context, other));
+    if (!done) done.error().what = "the second repository: " + done.error().what;
+  }
+  return done;
 }
 
 model::Result<void> back_up_if_due(const act::Context& context) {

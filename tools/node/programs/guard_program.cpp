@@ -1,4 +1,5 @@
 #include <array>
+#include <iostream>
 #include <stop_token>
 #include <string_view>
 
@@ -17,6 +18,7 @@
 #include "node/act/process/tool.hpp"
 #include "node/act/records/last_observation.hpp"
 #include "node/act/replication/streaming.hpp"
+#include "node/observe/reboot.hpp"
 #include "node/ports/local/icmp_echo.hpp"
 #include "node/ports/local/sign_of_life.hpp"
 #include "ports/machine_shell.hpp"
@@ -78,6 +80,11 @@ model::Result<void> leave(const act::Context& context, bool is_planned) {
   return {};
 }
 
+model::Result<void> print_reason_to_reboot(const act::Context& context) {
+  std::cout << observe::reason_to_reboot(context.server.postmaster());
+  return {};
+}
+
 model::Result<void> heal(const act::Context& context) {
   const auto alive = ports::local::give_signs_of_life();
   const auto new_shell = [] { return std::make_unique<ports::MachineShell>(); };
@@ -90,9 +97,9 @@ struct Verb {
   model::Result<void> (*body)(const act::Context& context);
 };
 
-// "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and site.yml runs
-// "logins" and "replayed". The others are for Patroni and its unit.
-constexpr std::array<Verb, 11> kVerbs{{{"gate",
+// "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and the roles run
+// "logins", "replayed" and "reboot-reason". The others are for Patroni and its unit.
+constexpr std::array<Verb, 12> kVerbs{{{"gate",
                                         [](const act::Context& context) {
                                           return context.manager.pass_gate(
                                               act::within(context, kGate));
@@ -106,7 +113,8 @@ constexpr std::array<Verb, 11> kVerbs{{{"gate",
                                        {"watch", watch},
                                        {"heal", heal},
                                        {"logins", put_back_logins},
-                                       {"replayed", act::await_replay_here}}};
+                                       {"replayed", act::await_replay_here},
+                                       {"reboot-reason", print_reason_to_reboot}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
   if (arguments.front() == "leave") return leave(context, arguments.size() > 1);
@@ -115,8 +123,8 @@ model::Result<void> run(const act::Context& context, const std::vector<std::stri
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::usage,
       .what = "unknown command: " + arguments.front(),
-      .hint = "the commands are gate, watch, heal, logins, replayed and leave; with Patroni "
-              "also promotion, stopping, starting, started, restart and reload"});
+      .hint = "the commands are gate, watch, heal, logins, replayed, reboot-reason and leave; with "
+              "Patroni also promotion, stopping, starting, started, restart and reload"});
 }
 
 }  // namespace

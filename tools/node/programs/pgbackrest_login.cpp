@@ -21,12 +21,13 @@ std::optional<ports::local::RemoteBackupRequest> question_of_login() {
 
 bool pgbackrest_asks() { return question_of_login().has_value(); }
 
-model::Result<void> answer_pgbackrest(const act::LocalNodeOptions& options, spdlog::logger& log) {
+model::Result<void> answer_pgbackrest(act::LocalNodeOptions options, spdlog::logger& log) {
   const auto question = question_of_login();
   if (!question)
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "this key may only be used for backups"});
   constexpr ports::Duration kLoginCheckTimeout{10000};
+  options.with_second_repository = question->is_second;
   const auto here = act::LocalNode::open(options, log);
   if (!here) return std::unexpected(here.error());
   const auto context = (*here)->context(ports::Deadline((*here)->clock(), kLoginCheckTimeout));

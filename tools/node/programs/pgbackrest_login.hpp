@@ -10,7 +10,7 @@ namespace pgmahout {
 
 /// Executes pgbackrest to serve the files, with pgmahout's own options instead of the requested
 /// ones. Returns only on error.
-[[nodiscard]] model::Result<void> answer_pgbackrest(const act::LocalNodeOptions& options,
+[[nodiscard]] model::Result<void> answer_pgbackrest(act::LocalNodeOptions options,
                                                     spdlog::logger& log);
 
 }  // namespace pgmahout

@@ -77,6 +77,10 @@ model::Proposal propose_failover(const FailoverRequest& request) {
   proposal.preconditions = {no_node_is_primary(evidence), candidate_answers(request, evidence)};
   require_kind("node.may_lead", request.cluster.find(request.to), &model::Node::may_lead, proposal);
   if (!proposal.preconditions.front().holds) return proposal;
+  for (const auto& node : request.cluster.nodes)
+    if (!request.allow_other_sorting && node.may_lead() &&
+        (request.to.empty() || request.to == node.name))
+      require_same_sorting(evidence, &node, proposal);
   proposal.preconditions.push_back(lost_primary_is_known(lost));
   proposal.preconditions.push_back(no_other_failover(evidence));
   auto replication = request.cluster.replication;

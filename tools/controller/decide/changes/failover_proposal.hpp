@@ -14,6 +14,7 @@ struct FailoverRequest {
   const model::Reports& reports;
   std::string to;                ///< empty: the best standby
   bool allow_data_loss = false;  ///< also when it cannot be proven that nothing is lost
+  bool allow_other_sorting = false;
 };
 
 /// Finds the lost primary and checks the preconditions: no node is primary, the lost one is known,

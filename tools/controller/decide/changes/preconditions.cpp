@@ -61,6 +61,14 @@ void require_kind(PreconditionId rule, const model::Node* node,
   proposal.preconditions.push_back(holds_unless(rule, kind, {.node = node->name}));
 }
 
+void require_same_sorting(const Evidence& evidence, const model::Node* node,
+                          model::Proposal& proposal) {
+  const auto* report = node == nullptr ? nullptr : evidence.report(*node);
+  if (const auto* sorting = report == nullptr ? nullptr : report->trouble(model::kSortingTrouble))
+    proposal.preconditions.push_back(
+        holds_unless("candidate.sorting", sorting->what, {.node = node->name}));
+}
+
 Precondition commits_go_on_without(const Evidence& evidence, const model::Node& node) {
   const auto& replication = evidence.cluster.replication;
   const auto left = std::ranges::count_if(evidence.cluster.nodes, [&](const model::Node& other) {

@@ -33,6 +33,9 @@ template <typename T>
 /// Adds the failed rule if the node exists and is not of that kind. Plain clusters never show it.
 void require_kind(PreconditionId rule, const model::Node* node,
                   bool (model::Node::*is_of_kind)() const, model::Proposal& proposal);
+/// Adds the failed rule if that standby may sort text differently from the primary.
+void require_same_sorting(const Evidence& evidence, const model::Node* node,
+                          model::Proposal& proposal);
 /// Enough other standbys stream to confirm commits without this node.
 [[nodiscard]] model::Precondition commits_go_on_without(const Evidence& evidence,
                                                         const model::Node& node);

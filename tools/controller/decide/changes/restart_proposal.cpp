@@ -113,6 +113,7 @@ model::Proposal propose_restart(const RestartRequest& request) {
     for (const auto& condition :
          {candidate_exists(order.successor), leader_has_quorum(evidence), not_paused(evidence)})
       proposal.preconditions.push_back(condition);
+    require_same_sorting(evidence, order.successor, proposal);
   }
   if (request.names.size() == 1)
     require_kind("node.has_server", request.cluster.find(request.names.front()),

@@ -56,7 +56,10 @@ const model::Node* best_candidate(const Evidence& evidence) {
   const auto rank = [&](const model::Node& node) {
     const auto* row = evidence.row(node);
     const bool confirms = row->sync_state == "sync" || row->sync_state == "quorum";
-    return std::tuple(!flaw_of(evidence, node).empty(), !confirms,
+    const auto* report = evidence.report(node);
+    const bool sorts_otherwise =
+        report != nullptr && report->trouble(model::kSortingTrouble) != nullptr;
+    return std::tuple(sorts_otherwise, !flaw_of(evidence, node).empty(), !confirms,
                       row->lag_bytes.value_or(0) / kWalSegmentBytes, node.id);
   };
   const model::Node* best = nullptr;
@@ -91,6 +94,7 @@ model::Proposal propose_switchover(const SwitchoverRequest& request) {
   if (candidate != nullptr && candidate->may_lead() && candidate != evidence.primary)
     proposal.preconditions.push_back(
         candidate_is_near(evidence, *candidate, request.limits.lag_bytes));
+  if (!request.allow_other_sorting) require_same_sorting(evidence, candidate, proposal);
   // A primary with a flaw of its own may be the worse choice.
   if (const auto flaw = candidate == nullptr ? "" : flaw_of(evidence, *candidate);
       !flaw.empty() && evidence.primary != nullptr && flaw_of(evidence, *evidence.primary).empty())

@@ -17,6 +17,7 @@ struct SwitchoverRequest {
   StatusLimits limits;
   /// The proposal that the user confirmed earlier, to be checked again; null if there was none.
   const model::Proposal* agreed = nullptr;
+  bool allow_other_sorting = false;
 };
 
 /// Chooses the new primary and checks the preconditions. A switchover needs a healthy cluster: the

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "controller/decide/changes/preconditions.hpp"
+#include "controller/decide/changes/reboot_proposal.hpp"
 #include "controller/decide/changes/switchover_proposal.hpp"
 #include "controller/decide/preflight/limits.hpp"
 #include "model/stack.hpp"
@@ -105,6 +106,7 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
   update.pgmahout = packages->pgmahout.outdated;
   update.proxy = restarts_for(packages->proxy, packages->changes);
   update.pooler = restarts_for(packages->pooler, packages->changes);
+  update.host = situation.request.of_system && waits_for_reboot(situation.evidence, node);
   const auto& own = situation.request.own;
   if (!own.version.empty() && own.sha256 != packages->marker) {
     update.packages.push_back(
@@ -116,7 +118,7 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
 
 bool has_update(const NodeUpdate& update) {
   return !update.packages.empty() || update.completes || update.postgresql || update.arbiter ||
-         update.pgmahout || update.proxy || update.pooler;
+         update.pgmahout || update.proxy || update.pooler || update.host;
 }
 
 model::Update update_plan(const UpdateSituation& situation) {
@@ -131,8 +133,9 @@ model::Update update_plan(const UpdateSituation& situation) {
       if (&node != primary && situation.is_there(node) == there) add(node);
   if (primary == nullptr) return plan;
   add(*primary);
+  // Only the installation shows whether the system's packages need a reboot.
   if (!plan.nodes.empty() && plan.nodes.back().node == primary->name &&
-      plan.nodes.back().postgresql)
+      (plan.nodes.back().postgresql || situation.request.of_system))
     plan.gives_place = primary->name;
   return plan;
 }
@@ -195,6 +198,19 @@ Precondition others_stay(const UpdateSituation& situation) {
       else if (!is_of_servers(change.name))
         others.push_back(change.name + " would become " + change.candidate);
     return others.empty() ? "" : listed(others);
+  });
+}
+
+// Within a release Debian changes only what follows the hyphen.
+Precondition system_stays(const UpdateSituation& situation) {
+  return on_each_machine(situation, "update.same_system", [](const PackageReport& packages) {
+    const auto upstream = [](const std::string& version) {
+      return version.substr(0, version.find('-'));
+    };
+    for (const auto& change : packages.changes)
+      if (change.name == "libc6" && upstream(change.installed) != upstream(change.candidate))
+        return "libc6 would become " + change.candidate;
+    return std::string();
   });
 }
 
@@ -282,9 +298,11 @@ std::vector<Precondition> package_conditions(const UpdateSituation& situation) {
   std::vector<Precondition> conditions{machines_answer(situation)};
   if (conditions.back().holds) conditions.push_back(apt_works(situation));
   if (!conditions.back().holds) return conditions;
-  for (auto& condition : {sources_answer(situation), apt_agrees(situation), others_stay(situation),
-                          nothing_is_held(situation), branch_stays(situation), has_space(situation),
-                          versions_agree(situation), no_downgrade(situation)})
+  for (auto& condition :
+       {sources_answer(situation), apt_agrees(situation),
+        situation.request.of_system ? system_stays(situation) : others_stay(situation),
+        nothing_is_held(situation), branch_stays(situation), has_space(situation),
+        versions_agree(situation), no_downgrade(situation)})
     conditions.push_back(condition);
   return conditions;
 }
@@ -306,18 +324,20 @@ std::string update_step(const NodeUpdate& update, const std::string& manager) {
   return what + ", without a restart of PostgreSQL: " + update.node;
 }
 
+std::string switchover_step(const Evidence& evidence) {
+  const auto* successor = best_candidate(evidence);
+  return "make " + (successor == nullptr ? "a standby" : successor->name) + " primary instead of " +
+         evidence.primary->name +
+         (evidence.cluster.pooler.wanted ? ": PgBouncer's clients wait, others must reconnect"
+                                         : ": clients must reconnect");
+}
+
 PackageNames update_steps(const UpdateSituation& situation, const model::Update& plan) {
   PackageNames steps;
   PackageNames arbiters;
   for (const auto& update : plan.nodes) {
-    if (update.node == plan.gives_place) {
-      const auto* successor = best_candidate(situation.evidence);
-      steps.push_back("make " + (successor == nullptr ? "a standby" : successor->name) +
-                      " primary instead of " + update.node +
-                      (situation.request.cluster.pooler.wanted
-                           ? ": PgBouncer's clients wait, others must reconnect"
-                           : ": clients must reconnect"));
-    }
+    if (update.node == plan.gives_place && update.postgresql)
+      steps.push_back(switchover_step(situation.evidence));
     steps.push_back(update_step(update, model::traits_of(situation.request.cluster).manager));
     PackageNames proxies;
     if (update.proxy) proxies.emplace_back("HAProxy");
@@ -325,6 +345,12 @@ PackageNames update_steps(const UpdateSituation& situation, const model::Update&
     if (!proxies.empty())
       steps.push_back("restart " + listed(proxies) +
                       ", whose clients must reconnect: " + update.node);
+    if (situation.request.of_system)
+      steps.push_back(std::string(update.host ? "reboot" : "reboot if it needs that now") +
+                      (update.node == plan.gives_place && !update.postgresql
+                           ? ", after a switchover: "
+                           : ": ") +
+                      update.node);
     if (update.arbiter) arbiters.push_back(update.node);
   }
   constexpr model::PerStack<const char*> kRestartArbiters{
@@ -348,6 +374,8 @@ model::Proposal propose_update(const UpdateRequest& request) {
     return proposal;
   }
   for (auto& condition : cluster_conditions(situation)) proposal.preconditions.push_back(condition);
+  if (!plan.gives_place.empty())
+    require_same_sorting(situation.evidence, best_candidate(situation.evidence), proposal);
   proposal.steps = update_steps(situation, plan);
   return proposal;
 }

@@ -13,6 +13,7 @@ struct UpdateRequest {
   const model::Reports& reports;
   const model::PackageReports& package_reports;
   model::NodePackage own;  ///< what pgmahout becomes on the nodes
+  bool of_system = false;  ///< all packages, and a reboot where one is needed
 };
 
 /// Lists the packages and checks the preconditions. The order is: nodes with an interrupted update,

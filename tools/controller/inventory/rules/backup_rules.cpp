@@ -2,6 +2,7 @@
 
 #include "controller/inventory/rules/rule_tables.hpp"
 #include "model/lower_case.hpp"
+#include "model/repositories.hpp"
 #include "settings/backup_target.hpp"
 
 namespace pgmahout::inventory::rules {
@@ -16,14 +17,21 @@ constexpr std::array<std::string_view, 3> kPlaces{"pgmahout_backup_target",
                                                   "pgmahout_postgresql_data_directory",
                                                   "pgmahout_postgresql_archive_directory"};
 
-void object_store_wants_keys(const RuleContext& context) {
-  const auto& backup = context.cluster().backup;
+constexpr std::array<std::string_view, 4> kSecond{
+    "pgmahout_second_backup_target", "pgmahout_backup_target", "pgmahout_second_backup_key",
+    "pgmahout_second_backup_secret"};
+
+void check_keys(const RuleContext& context, const model::Backup& backup) {
   if (!settings::parse_object_store(backup.target)) return;
+  const std::string set = backup.is_second ? "set pgmahout_second_backup_" : "set pgmahout_backup_";
   if (backup.key.empty())
-    context.refuse("the object store needs an access key", "set pgmahout_backup_key in a vault");
+    context.refuse("the object store needs an access key", set + "key in a vault");
   if (backup.secret.empty())
-    context.refuse("the object store needs the access key's secret",
-                   "set pgmahout_backup_secret in a vault");
+    context.refuse("the object store needs the access key's secret", set + "secret in a vault");
+}
+
+void object_store_wants_keys(const RuleContext& context) {
+  check_keys(context, context.cluster().backup);
 }
 
 void one_way_to_archive(const RuleContext& context) {
@@ -38,8 +46,7 @@ void one_way_to_archive(const RuleContext& context) {
           "pgmahout_backup_target");
 }
 
-void backups_lie_apart(const RuleContext& context) {
-  const auto& cluster = context.cluster();
+void check_place(const RuleContext& context, const model::Cluster& cluster) {
   for (const auto& directory :
        {cluster.postgresql.data_directory, cluster.postgresql.archive_directory})
     if ((cluster.backup.target + "/").starts_with(directory + "/"))
@@ -52,7 +59,29 @@ void backups_lie_apart(const RuleContext& context) {
                      "name a host of the inventory outside of the group postgres");
 }
 
-constexpr std::array<Rule, 3> kBackupRules{{
+void backups_lie_apart(const RuleContext& context) { check_place(context, context.cluster()); }
+
+void second_repository_differs(const RuleContext& context) {
+  const auto& first = context.cluster().backup.target;
+  for (const auto& second : model::by_other_repository(context.cluster())) {
+    const auto& target = second.backup.target;
+    if (first.empty())
+      context.refuse("there is no first repository", "name this one in pgmahout_backup_target");
+    else if ((target + "/").starts_with(first + "/") || (first + "/").starts_with(target + "/"))
+      context.refuse("both repositories are in the same place",
+                     "name one that does not fail with the first");
+    else if (settings::parse_backup_host(first) && settings::parse_backup_host(target))
+      context.refuse("only one of the repositories can be a host that is reached by SSH",
+                     "take an object store or a mounted directory for the other");
+    check_keys(context, second.backup);
+    check_place(context, second);
+  }
+}
+
+constexpr std::array<Rule, 4> kBackupRules{{
+    {"second-repository",
+     "A second repository follows the same rules, and lies apart from the first.", kSecond,
+     second_repository_differs},
     {"object-store-wants-keys", "An object store has an access key and its secret.", kAccess,
      object_store_wants_keys},
     {"one-way-to-archive",

@@ -161,6 +161,27 @@ void usable_databases(const RuleContext& context) {
   }
 }
 
+// An adopted server has further roles.
+void readers_exist(const RuleContext& context) {
+  if (!context.cluster().adopt.empty()) return;
+  for (const auto& database : context.cluster().postgresql.databases)
+    for (const auto* roles : {&database.readers, &database.writers})
+      for (const auto& role : *roles)
+        if (!is_role(context.cluster(), role))
+          context.refuse(
+              fmt::format(
+                  "{} cannot get rights in the database {}: it is not a role of this cluster", role,
+                  database.name),
+              "add it to pgmahout_users");
+}
+
+void one_scheduler(const RuleContext& context) {
+  if (std::ranges::count(context.cluster().postgresql.extensions, "pg_cron",
+                         &model::Extension::name) > 1)
+    context.refuse("pg_cron can be created in only one database",
+                   "list it once; cron.schedule_in_database() runs jobs in the others");
+}
+
 void extensions_have_databases(const RuleContext& context) {
   const auto& postgresql = context.cluster().postgresql;
   std::set<std::pair<std::string, std::string>> seen;
@@ -181,7 +202,7 @@ void extensions_have_databases(const RuleContext& context) {
   }
 }
 
-constexpr std::array<Rule, 8> kNameRules{{
+constexpr std::array<Rule, 10> kNameRules{{
     {"distinct-roles",
      "Superuser, replication, Pgpool-II's and the listed users are different "
      "roles.",
@@ -193,6 +214,9 @@ constexpr std::array<Rule, 8> kNameRules{{
     {"known-groups", "Users are members of roles that exist.", kRoles, known_groups},
     {"usable-databases", "Databases are listed once, are not built in, and have owners that exist.",
      kDatabases, usable_databases},
+    {"readers-exist", "A database's readers and writers are roles that exist.", kDatabases,
+     readers_exist},
+    {"one-scheduler", "pg_cron is created in one database.", kExtensions, one_scheduler},
     {"templates-exist", "A database's template exists before the database is created.", kDatabases,
      templates_exist},
     {"extensions-have-databases", "Extensions are listed once and their databases exist.",

@@ -37,6 +37,8 @@ class Findings {
     return all_.back();
   }
 
+  void add(model::Finding finding) { all_.push_back(std::move(finding)); }
+
   [[nodiscard]] std::vector<model::Finding> worst_first() && {
     std::ranges::stable_sort(all_, std::ranges::greater{}, &model::Finding::severity);
     return std::move(all_);
@@ -222,6 +224,15 @@ void add_damage(const Evidence& evidence, const model::Node& node, const model::
     findings.add("server.locked", node.name, locked->what + ", since " + locked->since);
 }
 
+void add_system(const model::Node& node, const model::NodeReport& report, Findings& findings) {
+  if (const auto* sorting = report.trouble(model::kSortingTrouble))
+    findings.add("sorting.differs", node.name, "it may sort text differently: " + sorting->what);
+  if (const auto* indexes = report.trouble(model::kIndexesTrouble))
+    findings.add("sorting.changed", node.name, "its indexes may be out of order: " + indexes->what);
+  if (const auto* reboot = report.trouble(model::kRebootTrouble))
+    findings.add("node.reboot", node.name, "it waits for a reboot: " + reboot->what);
+}
+
 void find_in_servers(const Evidence& evidence, Findings& findings) {
   add_silent_nodes(evidence, findings);
   if (evidence.any_node_answers()) add_primaries(evidence, findings);
@@ -233,6 +244,7 @@ void find_in_servers(const Evidence& evidence, Findings& findings) {
         add_stopped(node, *report, findings);
       add_troubles(node, *report, findings);
       add_damage(evidence, node, *report, findings);
+      add_system(node, *report, findings);
     }
 }
 
@@ -815,18 +827,36 @@ void add_backup_note(const model::Node& node, const BackupNote& note, Findings& 
                      note.why_it_waits + outlook_of_waiting_wal(note));
 }
 
-void find_in_backups(const Evidence& evidence, Findings& findings) {
-  if (const auto* node = node_with_pending_restore(evidence.cluster, evidence.reports))
-    findings.add("backup.going_back", node->name,
-                 "it has the data of " + evidence.report(*node)->going_back->moment +
-                     ", and that restore has not finished");
-  if (!evidence.cluster.backup.wanted()) return;
+model::Finding with_second_named(model::Finding finding) {
+  finding.what = "second repository: " + finding.what;
+  for (const std::string_view unit : {"pgmahout-archive", "pgmahout-backup"})
+    if (const auto at = finding.next.find(unit); at != std::string::npos)
+      finding.next.insert(at + unit.size(), "-second");
+  if (finding.next.contains("pgmahout backup")) finding.next += "; with --second";
+  return finding;
+}
+
+void find_in_repository(const Evidence& evidence, Findings& findings) {
   add_test_restore(evidence, findings);
   add_recovery_window(evidence, findings);
   add_foreign_timeline(evidence, findings);
   for (const model::Node& node : evidence.cluster.nodes)
     if (const auto* report = evidence.report(node); report != nullptr && report->backup)
       add_backup_note(node, *report->backup, findings);
+}
+
+void find_in_backups(const Evidence& evidence, Findings& findings) {
+  if (const auto* node = node_with_pending_restore(evidence.cluster, evidence.reports))
+    findings.add("backup.going_back", node->name,
+                 "it has the data of " + evidence.report(*node)->going_back->moment +
+                     ", and that restore has not finished");
+  if (evidence.cluster.backup.wanted()) find_in_repository(evidence, findings);
+  if (evidence.cluster.second_repository.target.empty()) return;
+  const auto reports = of_second_repository(evidence.reports);
+  Findings second;
+  find_in_repository(gather(evidence.cluster, reports), second);
+  for (auto& finding : std::move(second).worst_first())
+    findings.add(with_second_named(std::move(finding)));
 }
 
 }  // namespace
@@ -856,6 +886,15 @@ NotStreaming why_not_streaming(const Evidence& evidence, const model::Node& node
     return NotStreaming::diverged;
   if (server.follows != evidence.primary->name) return NotStreaming::follows_other;
   return evidence.row(node) == nullptr ? NotStreaming::unconnected : NotStreaming::not_ready;
+}
+
+model::Reports of_second_repository(model::Reports reports) {
+  for (auto& report : reports.nodes) {
+    if (!report) continue;
+    report->backup = report->second_backup;
+    report->test_restore = report->second_test_restore;
+  }
+  return reports;
 }
 
 const model::TestRestoreNote* newest_test_restore(const Evidence& evidence) {

@@ -32,4 +32,7 @@ enum class NotStreaming : std::uint8_t {
 [[nodiscard]] const model::BackupNote* newest_note(const Evidence& evidence,
                                                    std::string model::BackupNote::* time);
 
+/// The reports, with the second repository's notes in the place of the first's.
+[[nodiscard]] model::Reports of_second_repository(model::Reports reports);
+
 }  // namespace pgmahout::decide

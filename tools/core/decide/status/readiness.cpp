@@ -82,7 +82,11 @@ std::string no_failover(const Evidence& evidence, const std::vector<Finding>& fi
     const auto* shut_in =
         cause.empty() ? evidence.report(node)->trouble(model::kHandoverTrouble) : nullptr;
     if (shut_in != nullptr) no_way = node.name + ": " + shut_in->what;
-    has_candidate = has_candidate || (cause.empty() && shut_in == nullptr && node.may_lead());
+    const bool sorts_otherwise =
+        cause.empty() && evidence.report(node)->trouble(model::kSortingTrouble) != nullptr;
+    if (sorts_otherwise) no_way = node.name + " may sort text differently";
+    has_candidate = has_candidate ||
+                    (cause.empty() && shut_in == nullptr && !sorts_otherwise && node.may_lead());
     if (!cause.empty()) obstacles.push_back(std::move(cause));
   }
   const int others = evidence.cluster.confirmers_beside(evidence.primary->id);

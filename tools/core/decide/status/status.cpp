@@ -44,6 +44,14 @@ std::string last_test_restore(const Evidence& evidence) {
   return last->at + ", the data of " + last->moment + " was intact";
 }
 
+std::string second_repository(const Evidence& evidence) {
+  if (evidence.cluster.second_repository.target.empty()) return "";
+  const auto reports = of_second_repository(evidence.reports);
+  const auto second = gather(evidence.cluster, reports);
+  const auto test = last_test_restore(second);
+  return last_backup(second) + (test.empty() ? "" : "; test restore " + test);
+}
+
 }  // namespace
 
 model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Reports& reports,
@@ -59,6 +67,7 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
                               .quorum = has_quorum_somewhere(evidence),
                               .findings = status_findings(evidence, limits),
                               .last_change = last_change(evidence),
+                              .second_repository = second_repository(evidence),
                               .last_test_restore = last_test_restore(evidence),
                               .last_backup = last_backup(evidence),
                               .manager = model::traits_of(cluster).manager,

@@ -11,6 +11,9 @@ namespace pgmahout::agent {
 /// The only version of the protocol there is.
 inline constexpr int kProtocolVersion = 1;
 
+/// Any request may have this field. If it is true, the backups are those of the second repository.
+inline constexpr const char* kSecondRepositoryField = "second_repository";
+
 /// The name of a kind of error on the wire, e.g. "no_answer".
 [[nodiscard]] std::string_view kind_name(model::ErrorKind kind);
 

@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "model/repositories.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
@@ -133,14 +134,8 @@ model::Result<void> await_own_wal(const Context& context, ports::Backups& backup
                    .hint = "see pgmahout status"});
 }
 
-}  // namespace
-
-model::Result<void> push_last_wal(const Context& context, ports::Backups& backups,
-                                  const LastWal& how) {
-  if (context.server.postmaster())
-    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                        .what = "its server is still running and writing WAL",
-                                        .node = context.self.name});
+model::Result<void> empty_queue(const Context& context, ports::Backups& backups,
+                                const LastWal& how) {
   auto done = push_queue(context, backups);
   if (done && how.is_unclean) done = model::without_value(save_wal(context, backups));
   if (done || !how.may_lose) return done;
@@ -150,6 +145,25 @@ model::Result<void> push_last_wal(const Context& context, ports::Backups& backup
   for (const auto& file : archived_in(waiting))
     if (auto gone = ports::remove_tree(waiting / file); !gone) return gone;
   return {};
+}
+
+}  // namespace
+
+// Clients may be waiting, so the other repository gets little time. Its survey finds what it lacks.
+model::Result<void> push_last_wal(const Context& context, ports::Backups& backups,
+                                  const LastWal& how) {
+  constexpr ports::Duration kOtherRepositoryTimeout{5000};
+  if (context.server.postmaster())
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "its server is still running and writing WAL",
+                                        .node = context.self.name});
+  auto done = empty_queue(context, backups, how);
+  for (const auto& cluster : model::by_other_repository(context.cluster)) {
+    const Context other = within(with_cluster(context, cluster), kOtherRepositoryTimeout);
+    auto theirs = backups_of(other);
+    if (done) done = empty_queue(other, theirs, {.is_unclean = how.is_unclean, .may_lose = true});
+  }
+  return done;
 }
 
 model::Result<model::WalEnd> own_wal_end(const Context& context) {

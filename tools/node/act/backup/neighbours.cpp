@@ -68,7 +68,8 @@ void NoteWriter::write(const model::SystemIdentifier& cluster) {
   }
   const nlohmann::json note{{"nodes", nodes_in_words(context_.cluster)},
                             {"empty", used_ != cluster}};
-  const std::string file = context_.layout.state + "/" + kNoteName;
+  const std::string file =
+      model::backup_locks(context_.layout, context_.cluster.backup) + "/" + kNoteName;
   auto done = ports::write_file(file, model::to_line(note));
   if (done) done = backups_.push(cluster, file, deadline);
   if (!done)

@@ -12,15 +12,21 @@ namespace {
 constexpr const char* kWaitingRecord = "waiting_wal.json";
 constexpr const char* kWindowRecord = "backup_window.json";
 
+std::string record_of_repository(const Context& context, std::string name) {
+  return name.insert(name.find('.'), context.cluster.backup.suffix());
+}
+
 nlohmann::json read_record(const Context& context, const char* name) {
-  const auto text = context.store.read(name);
+  const auto text = context.store.read(record_of_repository(context, name));
   const auto json = model::parse_json(text ? text->value_or("{}") : "{}");
   return json.is_object() ? json : nlohmann::json::object();
 }
 
 void write_record(const Context& context, const char* name, const nlohmann::json& record) {
   if (read_record(context, name) == record) return;
-  if (const auto done = context.store.write(name, model::to_line(record)); !done)
+  if (const auto done =
+          context.store.write(record_of_repository(context, name), model::to_line(record));
+      !done)
     context.log.warn("{}", to_string(done.error()));
 }
 

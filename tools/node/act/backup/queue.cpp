@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "model/repositories.hpp"
 #include "model/wal_file.hpp"
 #include "node/observe/sql_values.hpp"
 #include "settings/disk_limits.hpp"
@@ -46,7 +47,15 @@ double room_of_archive(const model::Cluster& cluster) {
 }  // namespace
 
 std::string waiting_directory(const Context& context) {
-  return context.cluster.postgresql.archive_directory + "/waiting";
+  return context.cluster.postgresql.archive_directory + "/waiting" +
+         context.cluster.backup.suffix();
+}
+
+std::vector<std::string> waiting_directories(const Context& context) {
+  std::vector directories{waiting_directory(context)};
+  for (const auto& other : model::by_other_repository(context.cluster))
+    directories.push_back(waiting_directory(with_cluster(context, other)));
+  return directories;
 }
 
 std::vector<std::string> archived_in(const std::filesystem::path& directory) {

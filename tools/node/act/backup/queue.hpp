@@ -13,6 +13,9 @@ namespace pgmahout::act {
 /// The directory of the WAL that is queued for the backups.
 [[nodiscard]] std::string waiting_directory(const Context& context);
 
+/// That one, and the other repository's if there are two.
+[[nodiscard]] std::vector<std::string> waiting_directories(const Context& context);
+
 /// The WAL, history and backup label files in that directory, sorted by name. A history file thus
 /// precedes the WAL of its timeline, and older WAL precedes newer.
 [[nodiscard]] std::vector<std::string> archived_in(const std::filesystem::path& directory);

@@ -109,15 +109,17 @@ model::Result<void> judge_beside_pushes(const Context& context, ports::Backups& 
 }  // namespace
 
 ports::local::PgBackRest backups_of(const Context& context, const std::string& options) {
-  return {context.shell,
-          {.node = context.self.name,
-           .options = options.empty() ? model::backup_options(context.layout) : options,
-           .ssh = context.layout.etc + "/ssh_to_primary",
-           .locks = context.layout.state + "/pgbackrest",
-           .data_directory = context.cluster.postgresql.data_directory,
-           .socket = context.layout.postgresql_socket,
-           .port = context.cluster.postgresql.port,
-           .superuser = model::kNodeRole}};
+  return {
+      context.shell,
+      {.node = context.self.name,
+       .options = options.empty() ? model::backup_options(context.layout, context.cluster.backup)
+                                  : options,
+       .ssh = context.layout.etc + "/ssh_to_primary",
+       .locks = model::backup_locks(context.layout, context.cluster.backup),
+       .data_directory = context.cluster.postgresql.data_directory,
+       .socket = context.layout.postgresql_socket,
+       .port = context.cluster.postgresql.port,
+       .superuser = model::kNodeRole}};
 }
 
 model::Result<model::SystemIdentifier> data_identifier(const Context& context) {

@@ -6,6 +6,7 @@
 #include <bit>
 
 #include "node/observe/contents.hpp"
+#include "node/observe/sql_values.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::cluster_restore {
@@ -39,6 +40,30 @@ model::Result<void> replace_identifier(const Context& context, const std::string
       {.argv = {context.layout.postgresql_bin + "/pg_resetwal", "--force", "--pgdata=" + data}}));
 }
 
+// The table's trigger fails unless the library is preloaded, which the copy need not do.
+constexpr const char* kDisableJobs = R"(DO $$ BEGIN
+  IF EXISTS (SELECT FROM pg_extension WHERE extname = 'pg_cron') THEN
+    SET LOCAL session_replication_role = replica;
+    UPDATE cron.job SET active = false;
+  END IF;
+END $$)";
+
+model::Result<void> disable_jobs(const Context& context, const PrivateServer& server) {
+  auto target = as_accepted(context, server.login());
+  const auto databases =
+      ports::query(context.sql, target, {.text = observe::kOpenDatabases}, context.deadline);
+  if (!databases) return std::unexpected(databases.error());
+  target.spare_user.clear();
+  for (const auto& database : observe::first_column(*databases)) {
+    target.database = database;
+    if (const auto done =
+            ports::query(context.sql, target, {.text = kDisableJobs}, context.deadline);
+        !done)
+      return std::unexpected(done.error());
+  }
+  return {};
+}
+
 }  // namespace
 
 // Both catalogs are shared, so this also reaches databases that accept no sessions.
@@ -47,7 +72,8 @@ model::Result<void> cut_ties(const Context& context, const PrivateServer& server
       {{.text =
             "UPDATE pg_subscription SET subenabled = false, subslotname = NULL, subconninfo = ''"},
        {.text = "UPDATE pg_authid SET rolpassword = NULL WHERE rolpassword IS NOT NULL"}}};
-  return model::without_value(context.sql.run(server.login(), queries, context.deadline));
+  const auto done = context.sql.run(server.login(), queries, context.deadline);
+  return done ? disable_jobs(context, server) : model::without_value(done);
 }
 
 model::Result<void> give_identity(const Context& context, PrivateServer& server,

@@ -6,6 +6,7 @@
 #include "node/act/ladder/standby_ladder.hpp"
 #include "node/act/ladder/waiting_logins.hpp"
 #include "node/act/poll_until_stopped.hpp"
+#include "node/act/sorting/sorting_watch.hpp"
 
 namespace pgmahout::act {
 
@@ -13,6 +14,7 @@ namespace {
 
 constexpr ports::Duration kLadderInterval{1000};
 constexpr ports::Duration kDamageInterval{5000};
+constexpr ports::Duration kSortingInterval{2000};
 
 }  // namespace
 
@@ -24,6 +26,7 @@ void climb_ladders(const Context& context) {
   StandbyLadder standby(context, watch);
   DamageWatch damage(context);
   WaitingLogins logins(context);
+  SortingWatch sorting(context);
   const auto& deadline = context.deadline;
   std::vector<std::function<void()>> tasks{
       [&] { watch.run(); }, [&] { poll_until_stopped(helpers, deadline, kLadderInterval); }};
@@ -31,7 +34,8 @@ void climb_ladders(const Context& context) {
     tasks.insert(tasks.end(), {[&] { poll_until_stopped(primary, deadline, kLadderInterval); },
                                [&] { poll_until_stopped(standby, deadline, kLadderInterval); },
                                [&] { poll_until_stopped(logins, deadline, kLadderInterval); },
-                               [&] { poll_until_stopped(damage, deadline, kDamageInterval); }});
+                               [&] { poll_until_stopped(damage, deadline, kDamageInterval); },
+                               [&] { poll_until_stopped(sorting, deadline, kSortingInterval); }});
   context.runner.run(tasks);
 }
 

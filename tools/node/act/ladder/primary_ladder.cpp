@@ -87,7 +87,7 @@ void PrimaryLadder::ask_standbys(decide::PrimaryQuestion& question) {
     if (!is_ready.at(static_cast<std::size_t>(node.id))) continue;
     ++question.ready;
     question.has_candidate |= node.may_lead && !lacks_what_it_confirmed(node, question);
-    if (node.may_lead && node.server && !node.server->is_shut_in &&
+    if (node.may_lead && node.server && !node.server->is_shut_in && !node.server->sorts_otherwise &&
         (!std::exchange(question.has_open_candidate, true) || node.server->is_sound()))
       successor_ = node.name;
     mark += node.name + (node.server ? to_string(node.server->replay) : "");

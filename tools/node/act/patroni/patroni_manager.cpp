@@ -97,6 +97,7 @@ model::Result<ManualFailoverOutcome> order_failover(const Context& context,
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "etcd has no quorum: " + key.error().what,
                                         .hint = "bring another host back"});
+  if (auto done = patroni::note_wish(context); !done) return std::unexpected(done.error());
   if (wanted.allow_data_loss)
     if (auto done = patroni::allow_loss(context); !done) return std::unexpected(done.error());
   const auto before = last_change(context).value_or(model::ChangeNote{});

@@ -25,6 +25,7 @@ namespace {
 
 constexpr const char* kPromotionRecord = "promotion.json";
 constexpr const char* kLossNote = ".pgmahout-may-lose";
+constexpr const char* kWishNote = ".pgmahout-named";
 constexpr const char* kGaveWayNote = ".pgmahout-gave-way";
 constexpr ports::Duration kGaveWayLifetime{60000};
 constexpr ports::Duration kRoundTimeout{1000};
@@ -142,7 +143,8 @@ class PromotionGate {
                                      .may_lose = !voters_ || loss_is_allowed(context_),
                                      .all_known = std::ranges::all_of(seen_.nodes, is_known),
                                      .waited = now() - fed_ >= timers_.promotion_wait,
-                                     .line = line_});
+                                     .line = line_,
+                                     .is_wish = is_switchover_ || is_noted(context_, kWishNote)});
   }
 
   // Repoints the other standbys to this node. Their own Patroni would do that up to two seconds
@@ -238,6 +240,10 @@ model::Result<void> allow_loss(const Context& context) {
   return note_until_deadline(context, kLossNote);
 }
 
+model::Result<void> note_wish(const Context& context) {
+  return note_until_deadline(context, kWishNote);
+}
+
 model::Result<void> record_promotion(const Context& context) {
   const auto record = context.store.read(kPromotionRecord);
   if (!record) return std::unexpected(record.error());
@@ -248,6 +254,7 @@ model::Result<void> record_promotion(const Context& context) {
   if (const auto left = model::parse_json(**record); left.is_object()) line.update(left);
   Journal(context, "failover").note(line);
   drop_note(context, kLossNote);
+  drop_note(context, kWishNote);
   return context.store.remove(kPromotionRecord);
 }
 

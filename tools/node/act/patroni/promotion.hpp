@@ -12,6 +12,9 @@ namespace pgmahout::act::patroni {
 /// Lets this node's gate open without proof that no data is lost, until this context's deadline.
 [[nodiscard]] model::Result<void> allow_loss(const Context& context);
 
+/// Tells the gate, until the deadline, that a person has asked for this node.
+[[nodiscard]] model::Result<void> note_wish(const Context& context);
+
 /// Completes the record left by the gate once the new timeline is known, and writes it to the
 /// journal. Does nothing if there is no record.
 [[nodiscard]] model::Result<void> record_promotion(const Context& context);

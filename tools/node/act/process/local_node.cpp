@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "model/repositories.hpp"
 #include "model/stack.hpp"
 #include "node/act/manager.hpp"
 #include "node/observe/config_text.hpp"
@@ -60,12 +61,17 @@ model::Result<LocalNodeOptions> take_options(std::vector<std::string>& arguments
   LocalNodeOptions options;
   while (!arguments.empty() && arguments.front().starts_with("--")) {
     const std::string option = arguments.front();
-    if ((option != "--cluster" && option != "--node") || arguments.size() < 2)
-      return std::unexpected(
-          model::Error{.kind = model::ErrorKind::usage,
-                       .what = "unknown option or missing value: " + option,
-                       .hint = "the options are --cluster FILE and --node NAME"});
-    (option == "--cluster" ? options.description : options.node) = arguments[1];
+    const bool is_second =
+        option == "--repository" && arguments.size() > 1 && arguments[1] == "second";
+    if ((option != "--cluster" && option != "--node" && !is_second) || arguments.size() < 2)
+      return std::unexpected(model::Error{
+          .kind = model::ErrorKind::usage,
+          .what = "unknown option or missing value: " + option,
+          .hint = "the options are --cluster FILE, --node NAME and --repository second"});
+    if (is_second)
+      options.with_second_repository = true;
+    else
+      (option == "--cluster" ? options.description : options.node) = arguments[1];
     arguments.erase(arguments.begin(), arguments.begin() + 2);
   }
   return options;
@@ -91,6 +97,7 @@ model::Result<std::unique_ptr<LocalNode>> LocalNode::open(const LocalNodeOptions
     cluster.error().hint = "run site.yml, which writes it";
   if (!cluster) return std::unexpected(cluster.error());
   ports::slow_clocks_down(cluster->slowness);
+  if (options.with_second_repository) *cluster = model::with_second_repository(*std::move(cluster));
   const auto self = find_self(*cluster, options.node);
   if (!self)
     return std::unexpected(model::Error{

@@ -39,6 +39,7 @@ class ConfiguredWatchdog : public ports::Watchdog {
 struct LocalNodeOptions {
   std::string description = "/etc/pgmahout/cluster.json";  ///< --cluster FILE
   std::string node;  ///< --node NAME; empty: the node whose address this machine has
+  bool with_second_repository = false;  ///< --repository second
 };
 
 /// Removes the leading options from `arguments` and returns them.

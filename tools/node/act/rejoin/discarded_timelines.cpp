@@ -87,7 +87,8 @@ model::Result<void> undo_archived(const Context& context, const model::TimelineH
   if (undone.empty()) return {};
   const fs::path& archive = context.cluster.postgresql.archive_directory;
   const auto is_undone = [&](const std::string& name) { return begins_with_one(name, undone); };
-  if (auto done = remove_from(context, waiting_directory(context), is_undone); !done) return done;
+  for (const auto& queue : waiting_directories(context))
+    if (auto done = remove_from(context, queue, is_undone); !done) return done;
   const auto files = list(archive, is_undone);
   if (!files) return std::unexpected(cannot(context, "list " + archive.string(), files.error()));
   if (files->empty()) return {};

@@ -9,6 +9,7 @@
 #include "model/backup.hpp"
 #include "model/deployed.hpp"
 #include "model/json.hpp"
+#include "model/repositories.hpp"
 #include "model/server_certificate.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/clone/clone.hpp"
@@ -25,6 +26,7 @@
 #include "node/act/troubles.hpp"
 #include "node/act/upgrade/following.hpp"
 #include "node/act/witness_state.hpp"
+#include "node/observe/reboot.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/server_report.hpp"
 #include "node/observe/sshd_config.hpp"
@@ -95,6 +97,8 @@ std::vector<model::Trouble> troubles_of(const Context& context, const model::Nod
   std::ranges::move(upgrade::troubles(context), std::back_inserter(troubles));
   if (const auto kept = clone::workplace_of(context).kept_directories(); !kept.empty())
     troubles.push_back({.topic = model::kKeptTrouble, .what = decide::listed(kept)});
+  if (auto reason = observe::reason_to_reboot(context.server.postmaster()); !reason.empty())
+    troubles.push_back({.topic = model::kRebootTrouble, .what = std::move(reason)});
   if (report.postmaster || report.fence || context.self.witness ||
       std::ranges::count(troubles, model::kStartTrouble, &model::Trouble::topic) > 0)
     return troubles;
@@ -138,6 +142,10 @@ model::NodeReport report_own_side(const Context& context, observe::Units units,
       .going_back = cluster_restore::prepared(context),
       .keeps_out = observe::sshd_login_obstacles(observe::this_user(), kSshdConfig),
       .settings = model::deployed_settings(context.cluster)};
+  for (const auto& other : model::by_other_repository(context.cluster)) {
+    report.second_backup = backup_if_wanted(with_cluster(context, other));
+    report.second_test_restore = noted_test_restore(with_cluster(context, other));
+  }
   context.runner.run({[&] { renew_report(context, report, patience); },
                       [&] { report.certificate_days = certificate_days(context); },
                       [&] {

@@ -181,8 +181,8 @@ class RealNode : public SwitchedNode {
     if (installed() == record.serving)
       done = serving.server.stop(ports::StopMode::orderly, serving.deadline);
     // The first backup would wait for WAL that was archived before pgmahout-archive has restarted.
-    if (done && serving.cluster.backup.wanted())
-      done = ports::make_directories(waiting_directory(serving));
+    for (const auto& queue : waiting_directories(serving))
+      if (done && serving.cluster.backup.wanted()) done = ports::make_directories(queue);
     if (done) done = run_files_script(serving, {"serve", std::to_string(record.serving)});
     if (done) done = carry_settings(step_);
     if (done) done = set_role(serving, step_.primary());

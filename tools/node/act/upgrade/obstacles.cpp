@@ -127,7 +127,8 @@ class Survey {
   void look_for(const std::string& file) {
     std::error_code failure;
     const std::string owner =
-        output_of({"dpkg-query", "--search", installed_path(wanted_.from, file)});
+        output_of({"dpkg-query", "--search",
+                   std::filesystem::weakly_canonical(installed_path(wanted_.from, file), failure)});
     const std::string prefix = fmt::format("postgresql-{}", wanted_.from);
     const std::string server = fmt::format("postgresql-{}", wanted_.to);
     const std::string package =

@@ -266,7 +266,8 @@ Done remove_version(const Context& beside, OtherFiles others) {
           remove_data(beside, postgresql.data_directory + ".pgmahout" + suffix, major_of(beside));
   for (const char* suffix : {"-journal", "-lock", "-restored.lock"})
     if (done) done = ports::remove_tree(postgresql.data_directory + ".pgmahout" + suffix);
-  if (done) done = ports::remove_tree(waiting_directory(beside));
+  for (const auto& queue : waiting_directories(beside))
+    if (done) done = ports::remove_tree(queue);
   for (const auto& name : archived_in(postgresql.archive_directory))
     if (done && is_of_wal(name))
       done = ports::remove_tree(postgresql.archive_directory + "/" + name);

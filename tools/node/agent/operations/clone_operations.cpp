@@ -1,5 +1,6 @@
 #include "decide/clone_decision.hpp"
 #include "node/act/clone/clone.hpp"
+#include "node/act/sorting/joining.hpp"
 #include "node/agent/job.hpp"
 #include "node/agent/operations/operations.hpp"
 
@@ -40,9 +41,16 @@ model::Result<act::clone::Request> read_clone_request(const Request& request,
                              .discard_first = *discard_first && *replace};
 }
 
-model::Result<nlohmann::json> foresee(const act::clone::Request& wanted, const Session& session) {
+model::Result<nlohmann::json> foresee(const act::clone::Request& wanted, const Request& request,
+                                      const Session& session) {
+  const auto allow_other_sorting = request.boolean("allow_other_sorting", false);
+  if (!allow_other_sorting) return std::unexpected(allow_other_sorting.error());
   const auto decision = act::clone::foresee(session.context, wanted);
   if (!decision) return std::unexpected(decision.error());
+  // A node with data has joined already, and its watch names it.
+  if (!*allow_other_sorting && session.context.server.data_file("PG_VERSION").empty())
+    if (auto same = act::check_sorts_like(session.context, wanted.primary); !same)
+      return std::unexpected(same.error());
   return nlohmann::json{{"action", to_string(decision->action)}, {"reason", decision->reason}};
 }
 
@@ -60,7 +68,7 @@ model::Result<nlohmann::json> clone(const Request& request, const Session& sessi
   if (!wanted) return std::unexpected(wanted.error());
   const auto dry_run = request.boolean("dry_run", false);
   if (!dry_run) return std::unexpected(dry_run.error());
-  if (*dry_run) return foresee(*wanted, session);
+  if (*dry_run) return foresee(*wanted, request, session);
   wanted->on_progress = [&](const act::clone::Progress& progress) {
     session.progress({{"bytes", progress.bytes}, {"total", progress.total}});
   };

@@ -92,6 +92,10 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> given_up(const Request& request,
                                                      const Session& session);
 
+/// {} -> {"statements","waits","transactions"}: see docs/schemas/queries.json
+[[nodiscard]] model::Result<nlohmann::json> queries(const Request& request, const Session& session);
+/// {"dry_run"} -> {"changed":[TEXT ...],"indexes","bytes","rebuilt":[NAME ...]}
+[[nodiscard]] model::Result<nlohmann::json> reindex(const Request& request, const Session& session);
 /// {"source","source_ca"} -> {"clusters":[IDENTIFIER ...],"described":[...]}: those with backups
 [[nodiscard]] model::Result<nlohmann::json> clusters(const Request& request,
                                                      const Session& session);

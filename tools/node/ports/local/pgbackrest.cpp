@@ -116,6 +116,7 @@ std::vector<std::string> PgBackRest::primary_of(const model::Node& primary) cons
           "--pg2-host=" + primary.address,
           "--pg2-host-port=" + std::to_string(primary.ssh_port),
           "--pg2-host-user=postgres",
+          "--pg2-host-config=" + place_.options,
           "--pg2-path=" + place_.data_directory,
           "--pg2-port=" + std::to_string(place_.port),
           "--pg2-socket-path=" + place_.socket,
@@ -432,7 +433,9 @@ std::optional<RemoteBackupRequest> question_in(std::string_view command) {
   const char* begin = command.data() + at + kProcess.size();
   const auto [next, failure] = std::from_chars(begin, command.data() + command.size(), process);
   if (failure != std::errc{} || *next != ' ' || process < 0) return std::nullopt;
-  return RemoteBackupRequest{.about = std::string(*about), .process = process};
+  return RemoteBackupRequest{.about = std::string(*about),
+                             .process = process,
+                             .is_second = command.contains("/pgbackrest-second.conf")};
 }
 
 // The size stands before the percentage, and may follow the file's place in a bundle.

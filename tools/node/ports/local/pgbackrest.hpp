@@ -27,8 +27,9 @@ struct PgBackRestSetup {
 
 /// A request of pgBackRest on another node to this node's server.
 struct RemoteBackupRequest {
-  std::string about;  ///< "backup": its files; "check": whether it archives
-  int process = 0;    ///< number of the parallel process that asks
+  std::string about;       ///< "backup": its files; "check": whether it archives
+  int process = 0;         ///< number of the parallel process that asks
+  bool is_second = false;  ///< it names the second repository's options, and gets that one's locks
 
   bool operator==(const RemoteBackupRequest&) const = default;
 };

@@ -1,0 +1,142 @@
+"""Users, rights, parameters and extensions are changed with `pgmahout apply`, and `pgmahout queries` shows the load.
+
+The tests are one story, on Debian 13.
+"""
+import json
+import time
+
+import pytest
+from backuplib.story import Story
+from failoverlib import kinds, scenarios, site
+from failoverlib.cluster import HANGS, LEDGER_PASSWORD, wait_for
+from failoverlib.operations import invalid, pgmahout
+from lablib.systems import SYSTEM
+from steps import ask, changed, is_healthy, keep_authority, played, session
+
+ODD = "Net's book"
+USERS = [{"name": name, "password": LEDGER_PASSWORD} for name in ("ledger", "reports", "clerk")]
+DATABASES = [{"name": "ledger", "owner": "ledger", "readers": ["reports"], "writers": ["clerk"]},
+             {"name": ODD, "owner": "ledger", "readers": ["reports"]},
+             {"name": "german", "owner": "ledger", "locale": "de_DE.UTF-8"}]
+EXTENSIONS = [{"name": "pg_stat_statements", "database": "postgres"},
+              *({"name": name, "database": "ledger"} for name in ("vector", "postgis", "pg_cron"))]
+PLACES = """SET ROLE ledger;
+CREATE TABLE places (name text, taste vector(2), at geography);
+CREATE INDEX ON places USING hnsw (taste vector_l2_ops);
+INSERT INTO places VALUES ('Seoul', '[1,1]', 'POINT(127 37.6)'), ('Busan', '[5,5]', 'POINT(129 35.2)');
+CREATE TABLE ticks (at timestamptz DEFAULT now());
+RESET ROLE;
+SELECT cron.schedule('tick', '1 second', 'INSERT INTO ticks DEFAULT VALUES')"""
+NEAREST = "SELECT (ST_Distance(at, 'POINT(127 37.6)') / 1000)::int FROM places ORDER BY taste <-> '[4,4]' LIMIT 1"
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
+
+
+def apply(cluster, *words, code=0, **settings):
+    if settings:
+        cluster.configure(json.dumps({"pgmahout_users": USERS, "pgmahout_databases": DATABASES,
+                                      **{f"pgmahout_{name}": value for name, value in settings.items()}}))
+    ended = pgmahout(cluster, "apply", *words, seconds=900)
+    print(f"$ pgmahout apply {' '.join(words)}\n{ended.said}      {ended.seconds:.1f} s", flush=True)
+    assert ended.code == code
+    return " ".join(ended.said.split())
+
+
+def login(cluster, role, port=6432):
+    return f"host={cluster.vip} port={port} dbname=ledger user={role}"
+
+
+def test_a_user_is_added_without_site_yml(cluster):
+    keep_authority(cluster)
+    assert "are as the inventory says" in apply(cluster)
+    assert "would change" in apply(cluster, "--check", users=USERS)
+    assert ask(cluster, login(cluster, "reports"), "SELECT 1") != "1"
+    apply(cluster)
+    for port in {5000, 6432, cluster.port}:
+        assert ask(cluster, login(cluster, "reports", port), "SELECT 1") == "1"
+
+
+def test_a_larger_change_is_refused(cluster):
+    assert "more than a small change: backup" in apply(cluster, code=5, backup_keep_days=3)
+
+
+def test_new_databases_do_not_sort_by_the_system_unless_they_ask(cluster):
+    providers = "SELECT string_agg(datlocprovider, '' ORDER BY datname) FROM pg_database WHERE datname IN ('german', 'ledger')"
+    assert cluster.sql(cluster.primary(), providers) == "cb"
+
+
+def test_readers_and_writers_get_later_tables_too(cluster):
+    def run(role, statement):
+        return ask(cluster, login(cluster, role), statement)
+
+    assert run("ledger", "CREATE SCHEMA later; CREATE TABLE later.notes (id serial, note text)") == ""
+    assert run("clerk", "INSERT INTO later.notes (note) VALUES ('a') RETURNING id") == "1"
+    assert run("reports", "SELECT note FROM later.notes") == "a"
+    assert run("reports", "SELECT count(*) >= 0 FROM ledger") == "t"
+    for role, statement in (("reports", "DELETE FROM later.notes"), ("clerk", "TRUNCATE later.notes"),
+                            ("clerk", "CREATE TABLE later.own ()")):
+        assert "permission denied" in run(role, statement)
+
+
+def test_a_revoked_right_comes_back_and_a_removed_reader_has_none(cluster):
+    cluster.psql(cluster.primary(), "ledger", "REVOKE ALL ON later.notes FROM pgmahout_writers_ledger")
+    apply(cluster, databases=[DATABASES[0] | {"readers": []}, *DATABASES[1:]])
+    assert "permission denied" in ask(cluster, login(cluster, "reports"), "SELECT note FROM later.notes")
+    assert ask(cluster, login(cluster, "clerk"), "SELECT note FROM later.notes") == "a"
+
+
+def test_queries_shows_the_heaviest_and_who_blocks_whom(cluster):
+    direct, primary = login(cluster, "ledger", 5000), cluster.primary()
+    ask(cluster, direct, "SELECT pg_sleep(4) AS heavy")
+    with session(cluster, direct) as holder, session(cluster, direct) as waiter:
+        blocking = int(holder("BEGIN; LOCK later.notes; SELECT pg_backend_pid();"))
+        waiting = int(waiter("SELECT pg_backend_pid(); SELECT 'password=Of-a-user-1' FROM later.notes;"))
+        time.sleep(2)
+        text, ended = pgmahout(cluster, "queries").said, pgmahout(cluster, "queries", "--json")
+        holder("ROLLBACK; SELECT 1;")
+    print(text)
+    found = ended.document()
+    assert not invalid(ended, "queries.json") and "heavy" in text and "Of-a-user-1" not in text + ended.said
+    assert "heavy" in found["statements"][0]["query"]
+    assert [(each["pid"], each["blocked_by"]) for each in found["waits"]] == [(waiting, [blocking])]
+    assert [each["pid"] for each in found["transactions"] if each["blocks"]] == [blocking]
+    log = cluster.on(primary, "sh", "-c", f"cat /var/log/postgresql/postgresql-{SYSTEM.postgresql}-main.log")
+    assert "statement: SELECT pg_sleep(4)" in log and f"process {waiting} still waiting" in log
+    assert pgmahout(cluster, "queries", cluster.others(primary)[0]).code == 0
+
+
+def jobs_run(cluster):
+    def ticks():
+        return int(cluster.psql(cluster.primary(), "ledger", "SELECT count(*) FROM ticks"))
+
+    before = ticks()
+    return wait_for(lambda: ticks() > before, HANGS)
+
+
+def test_an_extension_is_one_line(cluster):
+    apply(cluster, "--check", extensions=EXTENSIONS)
+    assert "must restart for" in apply(cluster)
+    changed(cluster, "restart")
+    apply(cluster)
+    cluster.psql(cluster.primary(), "ledger", PLACES)
+    assert jobs_run(cluster)
+
+
+def test_extensions_outlive_a_failover(cluster, tmp_path):
+    cluster.forget_changes()
+    former = cluster.primary()
+    played(cluster, lambda trial: scenarios.power_loss(trial, trial.primary), tmp_path)
+    assert cluster.primary() != former and jobs_run(cluster)
+    assert cluster.psql(cluster.primary(), "ledger", NEAREST) == "321"
+
+
+def test_extensions_outlive_a_restore(cluster):
+    story = Story(cluster, None)
+    story.command("backup", "mark", "before")
+    cluster.psql(cluster.primary(), "ledger", "DROP TABLE places")
+    story.command("restore", "--to-name", "before", "--yes")
+    is_healthy(cluster)
+    assert cluster.psql(cluster.primary(), "ledger", NEAREST) == "321" and jobs_run(cluster)
+
+
+def test_site_yml_has_nothing_to_add(cluster):
+    site.second_run_changes_nothing(cluster)
