@@ -30,6 +30,10 @@ COMMANDS = (
     ("cluster", ("inventory",), OK),
     ("hosts", ("inventory", "--list"), OK),
     ("render", ("render", "--json"), OK),
+    ("render", ("render", "--json", "-e", json.dumps({
+        "pgmahout_backup_target": "/mnt/near", "pgmahout_second_backup_target": "/mnt/far",
+        "pgmahout_databases": [{"name": "app", "readers": ["postgres"]}],
+        "pgmahout_extensions": [{"name": "pg_cron", "database": "app"}]})), OK),
     ("cluster", ("inventory", "-e", "pgmahout_stack=patroni"), OK),
     ("render", ("render", "--json", "-e", "pgmahout_stack=patroni"), OK),
     ("status", ("status", "-e", "pgmahout_stack=patroni"), NO_ANSWER),
