@@ -70,6 +70,11 @@ def expect_findings(cluster, expected):
     assert wait_for(are_found, HANGS, 2), found
 
 
+def found_by_index(cluster, host):
+    """The server's own warning comes first."""
+    return int(cluster.psql(host, "thai", FOUND_BY_INDEX).split()[-1])
+
+
 def refusal(cluster, *words):
     ended = pgmahout(cluster, *words, "--yes")
     print(ended.said, flush=True)
@@ -83,7 +88,7 @@ def test_status_names_the_upgraded_standby(cluster):
     expect_findings(cluster, {})
     upgrade_host(cluster, SECOND)
     expect_findings(cluster, {SECOND: "sorting.differs"})
-    assert int(cluster.psql(SECOND, "thai", FOUND_BY_INDEX)) < int(cluster.psql(FIRST, "thai", FOUND_BY_INDEX))
+    assert found_by_index(cluster, SECOND) < found_by_index(cluster, FIRST)
 
 
 def test_such_a_host_cannot_join_unawares(cluster):
@@ -117,7 +122,8 @@ def test_with_only_such_standbys_a_failover_waits(cluster):
 
 def test_only_the_index_that_is_out_of_order_is_rebuilt(cluster, tmp_path):
     def files():
-        return {f"{database} {row}" for database in ("thai", "german") for row in cluster.psql(SECOND, database, FILES).split()}
+        return {f"{database} {row}" for database in ("thai", "german")
+                for row in re.findall(r"by_\S+", cluster.psql(SECOND, database, FILES))}
 
     before = files()
     with watch.writer(cluster, tmp_path / "notes", "reindex", cluster.vip, 5000):
@@ -125,7 +131,7 @@ def test_only_the_index_that_is_out_of_order_is_rebuilt(cluster, tmp_path):
         expect_findings(cluster, {SECOND: "sorting.changed"})
         print(changed(cluster, "reindex").said, flush=True)
     assert [each.partition("|")[0] for each in files() - before] == ["thai by_word"]
-    assert cluster.psql(SECOND, "thai", FOUND_BY_INDEX) == "351"
+    assert found_by_index(cluster, SECOND) == 351
     rows = cluster.psql(SECOND, "ledger", audit.STATEMENT.format(run="reindex"))
     assert set(receipts.read(tmp_path / "notes").acknowledged) <= {int(row) for row in rows.split()}
     expect_findings(cluster, {THIRD: "sorting.differs"})
