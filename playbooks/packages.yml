@@ -14,3 +14,9 @@
         packages_repository: "{{ pgmahout_repository | default('pgdg') }}"
         packages_further: "{{ cluster_facts_further_packages }}"
         packages_installed: "{{ cluster_state_probe.packages }}"
+  post_tasks:
+    # A package may have changed them, as Debian's Pgpool-II does with the mode of pool_passwd.
+    - name: Forget the probed states of the files
+      ansible.builtin.set_fact:
+        cluster_state_files_known: {}
+      when: packages_installation.changed | default(false)

@@ -29,7 +29,7 @@ CREATE INDEX by_icu ON words (word COLLATE "de-x-icu")"""
 FOUND_BY_INDEX = """SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off;
 SELECT count(*) FROM generate_series(33, 383) AS i WHERE EXISTS (SELECT FROM words WHERE word = chr(i) || 'a')"""
 FILES = "SELECT relname, relfilenode FROM pg_class WHERE relname ~ '^by_'"
-UPGRADE_HOST, UPGRADE_PGPOOL = re.findall(r"```sh\n(.*?)```", (ROOT / "docs/operating-system.md").read_text("utf-8"), re.S)
+(UPGRADE_HOST,) = re.findall(r"```sh\n(.*?)```", (ROOT / "docs/operating-system.md").read_text("utf-8"), re.S)
 FIRST, SECOND, THIRD = "postgres1", "postgres2", "postgres3"
 
 
@@ -143,9 +143,7 @@ def test_the_last_node_follows(cluster):
 
 
 def test_pgpool_follows(cluster):
-    changed(cluster, "pause")
-    cluster.everywhere(lambda host: as_root(cluster, host, UPGRADE_PGPOOL))
-    changed(cluster, "resume")
+    cluster.everywhere(lambda host: as_root(cluster, host, "apt-mark unhold pgpool2 libpgpool2"))
     cluster.configure('pgmahout_pgpool_version: "4.6"\n')
     lab.play_site(cluster)
     site.verified(cluster)

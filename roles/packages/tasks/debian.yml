@@ -47,6 +47,7 @@
         install_recommends: false
         policy_rc_d: 101
         lock_timeout: 300
+      register: packages_installation
 
     # At the next boot they would start with the packages' configuration, and take the ports of our own services.
     # The module systemd would reload the daemon for each.

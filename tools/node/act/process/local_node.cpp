@@ -97,7 +97,7 @@ model::Result<std::unique_ptr<LocalNode>> LocalNode::open(const LocalNodeOptions
     cluster.error().hint = "run site.yml, which writes it";
   if (!cluster) return std::unexpected(cluster.error());
   ports::slow_clocks_down(cluster->slowness);
-  if (options.with_second_repository) *cluster = model::with_second_repository(*std::move(cluster));
+  if (options.with_second_repository) *cluster = model::with_second_repository(*cluster);
   const auto self = find_self(*cluster, options.node);
   if (!self)
     return std::unexpected(model::Error{
