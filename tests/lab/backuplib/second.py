@@ -1,5 +1,7 @@
 """Two repositories: a mounted directory nearby, and a backup host far away."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 from backuplib.places import expect
 from backuplib.story import Story
 from failoverlib.cluster import HANGS, wait_for
@@ -10,6 +12,11 @@ SECOND = ("--second",)
 def second_is_proven_by_itself(story: Story) -> None:
     story.await_words("status", "; test restore")
     story.command("verify")
+
+
+def both_back_up_at_once(story: Story) -> None:
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda option: story.command("backup", "--full", *option), ((), SECOND)))
 
 
 def _works_alone(story: Story, option: tuple[str, ...], queue: str) -> None:
@@ -55,4 +62,5 @@ def far_one_outlives_the_site(story: Story) -> None:
     story.expect_everywhere(story.told)
 
 
-STEPS = (second_is_proven_by_itself, neither_waits_for_the_other, second_restores_the_cluster, far_one_outlives_the_site)
+STEPS = (second_is_proven_by_itself, both_back_up_at_once, neither_waits_for_the_other, second_restores_the_cluster,
+         far_one_outlives_the_site)

@@ -9,6 +9,9 @@
 // and gets the cluster as one repository sees it.
 namespace pgmahout::model {
 
+/// pgBackRest holds an advisory lock during a backup, and such a lock counts in one database.
+inline constexpr const char* kSecondBackupDatabase = "pgmahout_second_backup";
+
 /// The cluster with its second repository as Cluster::backup. It has none if there is no second.
 [[nodiscard]] Cluster with_second_repository(Cluster cluster);
 

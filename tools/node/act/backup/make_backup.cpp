@@ -1,5 +1,6 @@
 #include "node/act/backup/make_backup.hpp"
 
+#include <array>
 #include <ctime>
 #include <utility>
 
@@ -7,6 +8,7 @@
 #include "decide/backup/choice.hpp"
 #include "decide/backup/due.hpp"
 #include "decide/backup/holes.hpp"
+#include "model/repositories.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/queue.hpp"
@@ -56,6 +58,27 @@ model::Result<void> back_up(const Context& context, ports::Backups& backups,
       .hint = "see pgmahout status"});
 }
 
+// It is made on demand, because a restore may go back to a time without it.
+model::Result<void> make_lock_database(const Context& context, const model::Node& primary) {
+  constexpr ports::Duration kLockDatabaseTimeout{60000};
+  constexpr ports::Duration kLockDatabasePoll{200};
+  const std::string name = model::kSecondBackupDatabase;
+  const auto deadline = context.deadline.within(kLockDatabaseTimeout);
+  const auto is_here = [&] {
+    const auto found =
+        ports::query(context.sql, local_superuser(context),
+                     {"SELECT 1 FROM pg_database WHERE datname = $1", {name}}, deadline);
+    return found && !found->rows.empty();
+  };
+  if (is_here()) return {};
+  const std::array<ports::Query, 2> statements{
+      {{.text = "CREATE DATABASE " + name + " TEMPLATE template0"},
+       {.text = "REVOKE ALL ON DATABASE " + name + " FROM PUBLIC"}}};
+  const auto made = context.sql.run(superuser_at(context, primary), statements, deadline);
+  return ports::wait_until(is_here, deadline, kLockDatabasePoll) ? model::Result<void>{}
+                                                                 : model::without_value(made);
+}
+
 std::int64_t now(const Context& context) {
   return std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
 }
@@ -75,6 +98,9 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
                                                ports::BackupOrder order) {
   const auto cluster = data_identifier(context);
   if (!cluster) return std::unexpected(cluster.error());
+  if (context.cluster.backup.is_second)
+    if (auto done = make_lock_database(context, primary); !done)
+      return std::unexpected(done.error());
   if (auto done = await_checkpoint(context, primary); !done) return std::unexpected(done.error());
   if (primary.name != context.self.name) order.primary = &primary;
   auto done = back_up(context, backups, *cluster, primary, order);

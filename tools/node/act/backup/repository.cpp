@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "decide/backup/holes.hpp"
+#include "model/repositories.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/private_server.hpp"
@@ -119,7 +120,8 @@ ports::local::PgBackRest backups_of(const Context& context, const std::string& o
        .data_directory = context.cluster.postgresql.data_directory,
        .socket = context.layout.postgresql_socket,
        .port = context.cluster.postgresql.port,
-       .superuser = model::kNodeRole}};
+       .superuser = model::kNodeRole,
+       .backup_database = context.cluster.backup.is_second ? model::kSecondBackupDatabase : ""}};
 }
 
 model::Result<model::SystemIdentifier> data_identifier(const Context& context) {

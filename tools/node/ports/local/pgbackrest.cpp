@@ -343,6 +343,8 @@ Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
                                 const BackupOrder& order) const {
   Command backup{.argv = command(cluster), .to_end = kBackupExitGrace, .is_long = true};
   append(backup.argv, own_server());
+  if (!place_.backup_database.empty())
+    backup.argv.push_back("--pg1-database=" + place_.backup_database);
   if (order.primary != nullptr) append(backup.argv, primary_of(*order.primary));
   append(backup.argv,
          {"--type=" + kind_of(order), "--log-level-console=detail", kAwaitQueuedWal, "backup"});
@@ -415,6 +417,8 @@ std::vector<std::string> PgBackRest::serving(const model::SystemIdentifier& clus
                                              const RemoteBackupRequest& question) const {
   auto argv = command(cluster);
   append(argv, own_server());
+  if (!place_.backup_database.empty() && question.about == "backup")
+    argv.push_back("--pg1-database=" + place_.backup_database);
   append(argv, {"--process=" + std::to_string(question.process), "--remote-type=pg",
                 "--log-level-console=off", "--log-level-stderr=error", question.about + ":remote"});
   return argv;

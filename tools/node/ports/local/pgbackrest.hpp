@@ -23,6 +23,7 @@ struct PgBackRestSetup {
   std::string socket;  ///< directory of the Unix-domain socket
   std::uint16_t port = 5432;
   std::string superuser;
+  std::string backup_database;  ///< where a backup holds its advisory lock; empty: postgres
 };
 
 /// A request of pgBackRest on another node to this node's server.
