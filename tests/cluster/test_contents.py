@@ -114,6 +114,8 @@ def jobs_run(cluster):
 
 def test_an_extension_is_one_line(cluster):
     apply(cluster, "--check", extensions=EXTENSIONS)
+    cluster.on("postgres2", "systemd-run", "python3", "-c",  # as unattended upgrades do
+               "import fcntl, time; fcntl.lockf(lock := open('/var/lib/dpkg/lock-frontend', 'w'), fcntl.LOCK_EX); time.sleep(45)")
     assert "must restart for" in apply(cluster)
     changed(cluster, "restart")
     apply(cluster)

@@ -8,6 +8,7 @@ import os
 import shutil
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 from manifests import objects_in, secrets, specs
@@ -76,6 +77,7 @@ class Pods:
     def configure(self, pod, **more):
         (self.home / pod / "custom.conf").write_text(conf({
             "wal_level": "logical", "wal_keep_size": "512MB", "wal_sender_timeout": "5s", "wal_receiver_timeout": "5s",
+            "archive_mode": "always" if self.spec["replica"]["enabled"] else "on", "archive_command": "true",
             **self.spec["postgresql"]["parameters"], "listen_addresses": "*", "port": self.port(pod), "unix_socket_directories": self.home,
             "ssl": "on", "ssl_cert_file": self.home / "certificate", "ssl_key_file": self.home / "key", **more}))
         must("chown", "-R", "postgres:", self.home / pod)
@@ -104,6 +106,16 @@ class Pods:
         self.configure(self.names[0], synchronous_standby_names=f"{wanted['method']} {wanted['number']} ({others})")
         self.control(self.names[0], "reload")
         self.control(self.names[0], "promote", "--no-wait")
+        subprocess.Popen([sys.executable, "-B", __file__, self.home, "restart"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+    def restart(self):
+        """For the new archive_mode, the primary last. Each stays in its network."""
+        time.sleep(5)
+        for pod in reversed(self.names):
+            if pod != self.names[0]:
+                self.configure(pod)
+            must("nsenter", "-nt", (self.home / pod / "postmaster.pid").read_text().split()[0], *AS_OWNER, BIN / "pg_ctl",
+                 "-D", self.home / pod, "-l", self.home / f"{pod}.log", "restart", "-m", "smart")
 
     def run_script(self, *words):
         shim = self.home / "kubectl"
@@ -117,6 +129,11 @@ def kubectl(pods, words):
     match words:
         case ["get", "pods", *_]:
             print("\n".join(f"pod/{pod}" for pod in pods.names))
+        case ["restart"]:
+            pods.restart()
+        case ["get", _, "--output", 'jsonpath={.status.conditions[?(@.type=="ContinuousArchiving")].status}']:
+            # A new copy demands an empty archive.
+            print(not (pods.home / "earlier-archive").exists(), end="")
         case ["get", _, "--output", path]:
             print({"jsonpath={.spec.replica.enabled}": json.dumps(pods.spec["replica"]["enabled"]),
                    "jsonpath={.spec.instances}": pods.spec["instances"], "jsonpath={.status.currentPrimary}": pods.names[0]}[path], end="")

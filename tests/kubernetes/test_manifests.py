@@ -1,5 +1,8 @@
 """What render --target cnpg writes, lists and refuses."""
 
+import socket
+import subprocess
+
 import pytest
 from manifests import AWKWARD, FULL, lab_inventory, objects_in, render, secrets, specs
 
@@ -38,6 +41,37 @@ def test_the_objects_say_what_the_inventory_says(rendered):
     assert specs(objects, "ScheduledBackup")[0]["schedule"] == "0 30 23 * * 3,6"
     for lacking in ("splitting of reads", "access rules of the type local", "their encryption"):
         assert lacking in said.partition("not carried over:")[2]
+
+
+def test_the_operator_keeps_the_extensions_that_it_manages(rendered):
+    objects, _ = rendered({"pgmahout_extensions": [{"name": name, "database": "postgres"} for name in ("pg_stat_statements", "pgaudit")]})
+    assert {"pg_stat_statements", "pgaudit"} <= {name.partition(".")[0] for name in specs(objects, "Cluster")[0]["postgresql"]["parameters"]}
+
+
+@pytest.mark.parametrize("network, sslmode, answer", (
+    ("127.0.0.1/32", "require", "no password supplied"), ("127.0.0.1/32", "disable", "SSL required"), ("10.42.0.0/16", "require", "login rejected")))
+def test_the_pooler_keeps_the_limits_on_encryption_and_addresses(pgmahout, here, network, sslmode, answer):
+    """A real PgBouncer, with the operator's defaults and its last rule."""
+    subprocess.run([pgmahout, "init", here / "mine", "--system", "debian13", "--vip", "10.0.0.9", "--nodes", "a=10.0.0.1,b=10.0.0.2"], check=True)
+    assert render(pgmahout, here / "mine", here / "out", "-e", f"pgmahout_kubernetes_networks={network}").returncode == 0
+    wanted = specs(objects_in(here / "out"), "Pooler")[0]["pgbouncer"]
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        port = free.getsockname()[1]
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=pooler", "-keyout", here / "pem", "-out", here / "pem"], check=True)
+    (here / "hba").write_text("\n".join([*wanted.get("pg_hba", []), "host all all 0.0.0.0/0 md5\n"]))
+    (here / "users").write_text('"app" "Pass-word-of-app"\n')
+    settings = {"listen_addr": "127.0.0.1", "listen_port": port, "unix_socket_dir": "", "auth_type": "hba", "auth_hba_file": here / "hba",
+                "auth_file": here / "users", "client_tls_sslmode": "prefer", "client_tls_key_file": here / "pem", "client_tls_cert_file": here / "pem",
+                **wanted["parameters"]}
+    (here / "ini").write_text("[databases]\n* = host=/nowhere\n[pgbouncer]\n" + "".join(f"{name} = {value}\n" for name, value in settings.items()))
+    subprocess.run(["chown", "-R", "nobody", here], check=True)
+    with subprocess.Popen(["/usr/sbin/pgbouncer", "-u", "nobody", here / "ini"], stderr=subprocess.PIPE, text=True) as pooler:
+        try:
+            assert any("process up" in line for line in pooler.stderr)
+            said = subprocess.run(["psql", "-Xw", f"host=127.0.0.1 port={port} user=app sslmode={sslmode}"], capture_output=True, text=True, timeout=60)
+        finally:
+            pooler.kill()
+    assert answer in said.stderr
 
 
 def test_text_stays_text(rendered):

@@ -131,9 +131,13 @@ def test_the_replica_takes_over_with_every_row(cluster, pods, tmp_path):
         assert wait_for(lambda: pgmahout(cluster, "move", "--dry-run").code == 0, HANGS)
         (step,) = step_in(changed(cluster, "move"))
         promoted = time.monotonic()
+        (pods.home / "earlier-archive").touch()
+        assert "cannot archive its WAL" in pods.run_script(*step).stdout and pods.spec["replica"]["enabled"]
+        (pods.home / "earlier-archive").unlink()
         for _ in range(2):
             done = pods.run_script(*step)
             assert done.returncode == 0, done.stdout
+            assert {pods.sql(pod, "SHOW archive_mode") for pod in pods.names} == {"on"}
         running.enter_context(watch.writer(cluster, tmp_path / new, new, CONTROLLER, FIRST_PORT))
         ended = pgmahout(cluster, "move", "--undo", "--yes")
         assert ended.code == INCOMPLETE and "promoted" in ended.said, ended.said

@@ -14,7 +14,7 @@ POOL_RIGHTS = ("Pool.Audit VM.Allocate VM.Audit VM.PowerMgmt VM.Config.CDROM VM.
 ENOUGH = {"/pool/pgmahout": POOL_RIGHTS, "/storage/local-lvm": "Datastore.AllocateSpace Datastore.Audit",
           "/storage/local": "Datastore.AllocateTemplate Datastore.Audit", "/nodes": "Sys.AccessNetwork",
           "/sdn/zones/localnetwork/vmbr0": "SDN.Use"}
-RIGHT_OF_SETTING = {"cpu|cores": "CPU", "memory|balloon": "Memory", "boot": "Disk", r"net\d": "Network",
+RIGHT_OF_SETTING = {"cpu|cores|sockets|vcpus": "CPU", "memory|balloon": "Memory", "boot": "Disk", r"net\d": "Network",
                     r"smbios1|scsihw|serial\d": "HWType", "name|description|onboot|ostype|protection": "Options",
                     r"ci.*|sshkeys|ipconfig\d|nameserver": "Cloudinit", r"(scsi|ide)\d+": "Disk"}
 ROUTES = {}
@@ -36,6 +36,7 @@ class Vm:
     config: dict
     pool: str = ""
     running: bool = False
+    file_size: str = ""  # if its configuration says otherwise
     firewall: dict = field(default_factory=dict)
     ip_sets: dict = field(default_factory=dict)
 
@@ -53,6 +54,8 @@ class Datacenter:
         self.release = "9.0"
         self.online = {"pve1": True, "pve2": True, "pve3": True}
         self.storages = {"local": {"content": "iso,import", "shared": 0}, "local-lvm": {"content": "images", "shared": 0}}
+        self.zones = {"vmbr0": "localnetwork", "vmbr1": "localnetwork"}  # by bridge or VNet
+        self.slow_disks = False  # qemu-img then outlasts its limit, and the file grows all the same
         self.images = set()  # node and volume
         self.checksums = {}  # by URL
         self.pools = {"pgmahout"}
@@ -77,11 +80,14 @@ class Datacenter:
         if right not in self.rights_on(path):
             raise Refusal(403, f"Permission check failed ({path}, {right})")
 
+    def path_of(self, bridge):
+        return f"/sdn/zones/{self.zones[bridge]}/{bridge}"
+
     def need_for(self, path, settings):
         for name, value in settings.items():
             self.need(path, "VM.Config." + next(right for names, right in RIGHT_OF_SETTING.items() if re.fullmatch(names, name)))
             if name.startswith("net"):
-                self.need("/sdn/zones/localnetwork/" + fields(value)["bridge"], "SDN.Use")
+                self.need(self.path_of(fields(value)["bridge"]), "SDN.Use")
             if re.fullmatch(r"(scsi|ide)\d+", name):
                 self.need("/storage/" + value.partition(":")[0], "Datastore.AllocateSpace")
 
@@ -165,7 +171,7 @@ class Datacenter:
 
     @route("GET", "/nodes/{node}/network")
     def network(self, p):
-        return [{"iface": "vmbr0", "type": "bridge"}] if self.rights_on("/sdn/zones/localnetwork/vmbr0") else []
+        return [{"iface": bridge, "type": "bridge"} for bridge in self.zones if self.rights_on(self.path_of(bridge))]
 
     @route("GET", "/nodes/{node}/storage")
     def storage(self, p):
@@ -216,6 +222,11 @@ class Datacenter:
         source, vmid = self.vm(p), int(p["newid"])
         if "target" in p and not self.storages[p["storage"]]["shared"]:
             raise Refusal(500, f"can't clone to non-shared storage '{p['storage']}'")
+        for name, value in source.config.items():
+            if name.startswith("net"):
+                self.need(self.path_of(fields(value)["bridge"]), "SDN.Use")
+            if "target" in p and ":base-" in str(value) and not self.storages[value.partition(":")[0]]["shared"]:
+                raise Refusal(500, f"can't clone VM to node '{p['target']}' (VM uses local storage)")
         copied = {name: re.sub(r"^[\w-]+:base-\d+", f"{p['storage']}:vm-{vmid}", value) if isinstance(value, str) else value
                   for name, value in source.config.items() if name != "template"}
         copied["smbios1"] = re.sub("uuid=[^,]*", f"uuid={uuid.uuid4()}", copied.get("smbios1", "uuid="))
@@ -228,14 +239,24 @@ class Datacenter:
 
     @route("PUT", "/nodes/{node}/qemu/{vmid}/config")
     def configure(self, p):
-        settings = {name: value for name, value in p.items() if name not in ("node", "vmid", "digest")}
-        self.need_for(f"/vms/{p['vmid']}", settings)
-        self.vm(p, unlocked=True).config.update(self.stored(int(p["vmid"]), settings))
+        settings = {name: value for name, value in p.items() if name not in ("node", "vmid", "digest", "delete")}
+        deleted = dict.fromkeys(filter(None, p.get("delete", "").split(",")), "")
+        self.need_for(f"/vms/{p['vmid']}", settings | deleted)
+        config = self.vm(p, unlocked=True).config
+        config.update(self.stored(int(p["vmid"]), settings))
+        for name in deleted:
+            del config[name]
 
     @route("PUT", "/nodes/{node}/qemu/{vmid}/resize")
     def resize(self, p):
         def work():
-            config = self.vm(p, unlocked=True).config
+            vm = self.vm(p, unlocked=True)
+            config = vm.config
+            if vm.file_size == p["size"]:
+                return
+            if self.slow_disks:
+                vm.file_size = p["size"]
+                raise Refusal(0, "command '/usr/bin/qemu-img resize' failed: got timeout")
             if int(p["size"].rstrip("G")) < int(fields(config[p["disk"]])["size"].rstrip("G")):
                 raise Refusal(0, "shrinking disks is not supported")
             config[p["disk"]] = re.sub(r"size=\w+", "size=" + p["size"], config[p["disk"]])

@@ -28,6 +28,7 @@ def serial_in(config):
 
 def check_it_can_boot(config):
     assert config["serial0"] == "socket"
+    assert not {"user", "network"} & set(fields(config.get("cicustom", "vendor="))), "a snippet replaces the login or the address"
     assert sum("cloudinit" in str(value) for value in config.values()) == 1
 
 
@@ -37,10 +38,13 @@ class Servers:
     def __init__(self, folder):
         self.folder = folder
         self.running = {}
+        self.addresses = {}
+        self.booted_with = {}  # cloud-init reads the settings at a boot only
         self.options = {}  # for the sshd at an address
 
     def start(self, vmid, config):
         check_it_can_boot(config)
+        self.booted_with[vmid] = dict(config)
         self.run(vmid, address_in(config), config["ciuser"], unquote(config["sshkeys"]), serial_in(config))
 
     def run(self, vmid, address, user="debian", keys="", serial=""):
@@ -52,6 +56,7 @@ class Servers:
         (disk / "keys").write_text(keys + "\n", "utf-8")
         (disk / "serial").write_text(serial + "\n", "utf-8")
         subprocess.run(["ip", "address", "replace", address, "dev", "lo"], check=True)
+        self.addresses[vmid] = address
         self.running[vmid] = subprocess.Popen(
             ["unshare", "--mount", "sh", "-ec", BOOT, "boot", user, "-o", f"ListenAddress={address}",
              *self.options.get(address, ())], cwd=disk, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
@@ -64,6 +69,7 @@ class Servers:
         if process := self.running.pop(vmid, None):
             os.killpg(process.pid, signal.SIGKILL)
             process.wait()
+            subprocess.run(["ip", "address", "flush", "dev", "lo", "to", self.addresses[vmid]], check=True)
 
     def destroy(self, vmid):
         self.stop(vmid)

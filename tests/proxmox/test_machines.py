@@ -337,6 +337,71 @@ def test_an_address_that_is_in_use_gets_no_vm(user, datacenter, guests):
     assert sorted(by_name(datacenter)) == ["postgres1", "postgres3"]
 
 
+def test_a_machine_without_ssh_keeps_its_address(user):
+    subprocess.run(["ip", "address", "add", f"{user.net}.182", "dev", "lo"], check=True)
+    assert f"a machine without SSH answers at {user.net}.182" in user.is_refused()
+    user.creates("--addresses-are-free", "--check")
+
+
+def test_a_machine_that_answers_only_arp_keeps_its_address(user):
+    link = f"to{user.net}"
+    with subprocess.Popen(["unshare", "--net", "sh", "-c", "echo; read _"], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as silent:
+        silent.stdout.readline()
+        subprocess.run(["sh", "-ec", f"""ip link add {link} up type veth peer name eth0 netns {silent.pid}
+            ip address add {user.net}.1 peer {user.net}.182 dev {link}
+            nsenter -t {silent.pid} -n sh -ec 'sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.eth0.rp_filter=0
+                ip link set eth0 up; ip address add {user.net}.182/32 dev eth0'"""], check=True)
+        assert f"a machine without SSH answers at {user.net}.182" in user.is_refused()
+
+
+def test_a_corrected_network_reaches_an_unfinished_vm(user, datacenter, proxmox):
+    proxmox.when("PUT .*/100/config", refusing(500, "cluster not ready"))
+    user.creates(code=INCOMPLETE)
+    datacenter.grant("/sdn/zones/localnetwork/vmbr1", {"SDN.Use"})
+    user.configure(bridge="vmbr1", vlan=7, gateway=f"{user.net}.254", name_server="10.0.0.53")
+    user.creates()
+    are_finished(user, datacenter)
+    for booted in datacenter.guests.booted_with.values():
+        assert booted["net0"].endswith("bridge=vmbr1,tag=7") and booted["ipconfig0"].endswith(".254") and booted["nameserver"] == "10.0.0.53"
+    user.configure(vlan=8)
+    assert "keeps its bridge, VLAN" in user.is_refused(code=0)
+
+
+def test_a_clone_loses_the_templates_password_and_keeps_its_firewall(user, datacenter):
+    add_template(datacenter, 9000, "pve1", cipassword="**********", sockets=2, net0="virtio=BC:24:11:00:00:01,bridge=vmbr0,firewall=1,mtu=1400",
+                 cicustom="user=local:snippets/user.yml,vendor=local:snippets/agent.yml")
+    user.configure(template=9000)
+    user.creates()
+    config = datacenter.vms[100].config
+    assert not {"cipassword", "sockets"} & set(config) and config["cicustom"] == "vendor=local:snippets/agent.yml"
+    assert config["net0"].endswith("firewall=1,mtu=1400")
+
+
+def test_a_resize_that_timed_out_does_not_stop_the_run(user, datacenter):
+    datacenter.slow_disks = True
+    user.creates()
+    assert all(vm.file_size == "40G" and vm.config["protection"] for vm in datacenter.vms.values())
+
+
+def test_a_right_in_the_vnets_own_zone_is_enough(user, datacenter):
+    datacenter.zones["shop"] = "tenants"
+    user.configure(bridge="shop")
+    assert "put its SDN zone" in user.is_refused()
+    datacenter.grant("/sdn/zones/tenants/shop", {"SDN.Use"})
+    user.creates()
+
+
+def test_the_templates_own_bridge_and_storage_are_checked_first(user, datacenter):
+    datacenter.storages["ceph"] = {"content": "images", "shared": 1}
+    datacenter.grant("/storage/ceph", {"Datastore.AllocateSpace", "Datastore.Audit"})
+    add_template(datacenter, 9000, "pve2", net0="virtio=BC:24:11:00:00:01,bridge=vmbr1")
+    user.configure(template=9000, storage="ceph")
+    assert "SDN.Use on /sdn/zones/localnetwork/vmbr1" in user.is_refused()
+    datacenter.grant("/sdn/zones/localnetwork/vmbr1", {"SDN.Use"})
+    assert "without it the cluster has no majority" in user.creates()
+    assert are_finished(user, datacenter) == ["pve2"] * 3
+
+
 def test_an_impostor_is_not_pinned_and_does_not_learn_the_secret(user, datacenter, guests):
     address, heard = user.hosts["postgres1"]["ansible_host"], Path(f"/dev/shm/heard-{user.net}")
     guests.options[address] = ("-o", f'ForceCommand=(echo "$SSH_ORIGINAL_COMMAND"; env; cat) >>{heard}; echo pgmahout-100-')
@@ -447,9 +512,12 @@ def test_init_asks_for_proxmox_and_keeps_the_token_secret(user, datacenter, prox
     words = ("init", mine, "--proxmox", "--nodes", nodes, "--vip", f"{user.net}.180", "--cluster-name", "shop")
     assert "--proxmox-url is missing" in user.run(user.pgmahout, *words, code=USAGE)
     code, said = on_a_terminal(user, words, [
-        ("Network", ""), ("Major version", ""), ("How soon", ""), ("Address of a Proxmox", "pve1:8006"),
+        ("Network", ""), ("System of the VMs", ""), ("Major version", ""), ("How soon", ""), ("Address of a Proxmox", "pve1:8006"),
         ("must be an address like", proxmox.url + "/"), ("Fingerprint", proxmox.certificates[0].fingerprint), ("[local-lvm]", ""),
-        ("[vmbr0]", ""), (f"[{user.net}.1]", ""), ("debian-13-genericcloud", ""), ("API token", TOKEN)])
+        ("[vmbr0]", ""), ("VLAN", "20"), (f"[{user.net}.1]", ""), ("DNS server", "10.0.0.53"),
+        ("debian-13-genericcloud", "https://images.example.com/ubuntu-24.04.img"), ("not of the system debian13", ""), ("API token", TOKEN)])
+    written = (mine / "group_vars/postgres/proxmox.yml").read_text("utf-8")
+    assert "_vlan: 20" in written and "10.0.0.53" in written
     assert code == 0 and SECRET not in said and "did not tell their system" not in said
     assert not [file for file in mine.rglob("*") if file.is_file() and SECRET in file.read_text("utf-8")]
     assert "postgres3: create a VM on pve3" in user.run(user.pgmahout, "bootstrap", "--check", "-i", mine, code=NOT_WELL)

@@ -402,6 +402,17 @@ def test_archive_script(world):
           str(list(archive.iterdir())))
 
 
+@pytest.mark.parametrize("tools", ["/usr/bin", "/usr/lib/cargo/bin/coreutils"], ids=["gnu", "uutils"])
+def test_archive_flushes_its_own_files_only(world, tools):
+    source, calls = world.top / "a segment", world.top / "calls"
+    source.write_bytes(os.urandom(1 << 20))
+    assert os.path.exists(f"{tools}/sync")
+    done = run(["env", f"PATH={tools}:{os.environ['PATH']}", "strace", "-fyo", str(calls), "-e", "sync,fsync,fdatasync",
+                str(world.path("/etc/pgmahout/archive_wal")), str(source), f"OF{len(tools)}"])
+    assert done.returncode == 0, done.stderr
+    assert " sync(" not in calls.read_text() and ".partial>) = 0" in " ".join(calls.read_text().split())
+
+
 def test_archive_two_promotions_in_one_segment(world):
     """The first one was undone. Both hand in the same name, and the archive must go on."""
     script = str(world.path("/etc/pgmahout/archive_wal"))

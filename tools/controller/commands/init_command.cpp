@@ -32,7 +32,6 @@ struct InitOptions {
 
 // Placeholder until the adopted server reports its real version.
 constexpr const char* kAnyVersion = "17";
-constexpr const char* kSystemOfNewVms = "debian13";
 // Long enough for a slow machine; nothing is copied.
 constexpr std::chrono::seconds kServerProbeTimeout{60};
 
@@ -112,9 +111,6 @@ model::ExitCode init(const InitOptions& options) {
   inventory::InitInput begun = options.input;
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
-  // The VMs do not exist yet. Only an image of the user's choice leaves their system unknown.
-  if (begun.proxmox && begun.system.empty() && begun.proxmox_source.empty())
-    begun.system = kSystemOfNewVms;
   const auto input = act::complete(begun, terminal, [&](const inventory::InitInput& given) {
     return options.adopt.host.empty() && !given.proxmox ? system_of_nodes(given, stop.token()) : "";
   });

@@ -136,6 +136,9 @@ void add_machines(CLI::App& app, Action& action) {
       ->allow_extra_args(false);
   command->add_flag("--replace", options->wish.replaces, "That node's former machine is lost")
       ->needs("--node");
+  command->add_flag(
+      "--addresses-are-free", options->wish.addresses_are_free,
+      "A router or firewall answers for the unused addresses; refuse only an sshd there");
   command->add_flag("--check,--dry-run", options->check, "Show the plan without changing anything");
   command->add_flag("-y,--yes", options->yes, "Do not ask before creating");
   command->add_option("--confirm", options->confirm,

@@ -15,12 +15,14 @@ struct MachineWish {
   std::vector<std::string> nodes;  ///< empty: all
   bool replaces = false;           ///< they take the place of lost machines
   bool destroys = false;
+  bool addresses_are_free = false;  ///< only an sshd there counts as another machine
 };
 
 /// The address of a node without a VM, as the controller finds it.
 struct AddressUse {
-  bool answers = false;  ///< an sshd does
-  bool pinned = false;   ///< a key is pinned for it; if an sshd answers, its own
+  bool answers = false;   ///< an sshd does
+  bool pinned = false;    ///< a key is pinned for it; if an sshd answers, its own
+  bool is_taken = false;  ///< by a machine without an sshd
 };
 using AddressUses = std::map<std::string, AddressUse>;
 

@@ -29,7 +29,48 @@ bool has_note(const ProxmoxVm& vm, std::string_view wanted) {
                              [&](const std::string& line) { return trimmed(line) == wanted; });
 }
 
+// The bridge of an SDN zone is listed only with a right in that zone, whose name the token cannot
+// read.
+void add_bridge(const ProxmoxState& state, const std::string& bridge,
+                std::vector<NeededRights>& needed) {
+  const std::string path = "/sdn/zones/localnetwork/" + bridge;
+  const bool is_listed = std::ranges::any_of(
+      state.hosts, [&](const ProxmoxHost& host) { return host.bridges.contains(bridge); });
+  if ((!is_listed || state.rights.contains(path)) &&
+      std::ranges::count(needed, path, &NeededRights::path) == 0)
+    needed.push_back({path, "pgmahout-bridge", {"SDN.Use"}});
+}
+
+// Its storages matter only if the clone could go to another Proxmox node.
+void add_template(const Proxmox& proxmox, const ProxmoxState& state, int id,
+                  std::vector<NeededRights>& needed) {
+  needed.push_back({fmt::format("/vms/{}", id), "pgmahout-template", {"VM.Audit", "VM.Clone"}});
+  const ProxmoxVm* source = state.find(id);
+  if (source == nullptr) return;
+  for (const auto& [key, value] : source->config)
+    if (key.starts_with("net") && !field_of(value, "bridge").empty())
+      add_bridge(state, field_of(value, "bridge"), needed);
+  if (!state.is_shared(proxmox.storage)) return;
+  for (const auto& storage : source->storages())
+    if (storage != proxmox.storage)
+      needed.push_back({"/storage/" + storage, "pgmahout-look", {"Datastore.Audit"}});
+}
+
 }  // namespace
+
+std::set<std::string> ProxmoxVm::storages() const {
+  std::set<std::string> names;
+  for (const auto& [key, value] : config)
+    if (is_disk(key, value) || key.starts_with("efidisk") || key.starts_with("tpmstate"))
+      names.insert(value.substr(0, value.find(':')));
+  return names;
+}
+
+bool ProxmoxState::is_shared(const std::string& storage) const {
+  return std::ranges::any_of(hosts, [&](const ProxmoxHost& host) {
+    return host.storages.contains(storage) && host.storages.at(storage).shared;
+  });
+}
 
 std::string ProxmoxVm::setting(const std::string& key) const {
   const auto found = config.find(key);
@@ -68,8 +109,7 @@ const ProxmoxVm* ProxmoxState::find(int id) const {
 
 std::string pool_path(const Proxmox& proxmox) { return "/pool/" + proxmox.pool; }
 
-std::vector<NeededRights> needed_rights(const Cluster& cluster,
-                                        const std::vector<ProxmoxHost>& hosts) {
+std::vector<NeededRights> needed_rights(const Cluster& cluster, const ProxmoxState& state) {
   const Proxmox& proxmox = cluster.proxmox;
   std::vector<NeededRights> needed{
       {pool_path(proxmox),
@@ -79,18 +119,17 @@ std::vector<NeededRights> needed_rights(const Cluster& cluster,
         "VM.Config.Network", "VM.Config.Options"}},
       {"/storage/" + proxmox.storage,
        "pgmahout-disks",
-       {"Datastore.AllocateSpace", "Datastore.Audit"}},
-      {"/sdn/zones/localnetwork/" + proxmox.bridge, "pgmahout-bridge", {"SDN.Use"}}};
+       {"Datastore.AllocateSpace", "Datastore.Audit"}}};
+  add_bridge(state, proxmox.bridge, needed);
   std::set<int> templates;
   for (const Node& node : cluster.nodes) templates.insert(node.vm.template_id);
   const bool downloads = templates.erase(0) > 0;
-  for (const int id : templates)
-    needed.push_back({fmt::format("/vms/{}", id), "pgmahout-template", {"VM.Audit", "VM.Clone"}});
+  for (const int id : templates) add_template(proxmox, state, id, needed);
   if (!downloads) return needed;
   needed.push_back({"/storage/" + proxmox.image_storage,
                     "pgmahout-images",
                     {"Datastore.AllocateTemplate", "Datastore.Audit"}});
-  for (const ProxmoxHost& host : hosts)
+  for (const ProxmoxHost& host : state.hosts)
     if (std::ranges::any_of(cluster.nodes, [&](const Node& node) {
           return node.vm.host.empty() || node.vm.host == host.name;
         }))

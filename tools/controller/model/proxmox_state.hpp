@@ -33,6 +33,7 @@ struct ProxmoxVm {
   [[nodiscard]] bool is_template() const { return setting("template") == "1"; }
   /// The keys of its disks, such as "scsi0". The one that it boots from comes first.
   [[nodiscard]] std::vector<std::string> disks() const;
+  [[nodiscard]] std::set<std::string> storages() const;
   /// The size of that first disk; 0: unknown.
   [[nodiscard]] double disk_gb() const;
 };
@@ -62,6 +63,7 @@ struct ProxmoxState {
 
   [[nodiscard]] bool may(const std::string& path, const std::string& right) const;
   [[nodiscard]] const ProxmoxVm* find(int id) const;
+  [[nodiscard]] bool is_shared(const std::string& storage) const;
 };
 
 /// Rights that the token needs on one path.
@@ -74,7 +76,7 @@ struct NeededRights {
 /// The path on which the token has its rights to the VMs.
 [[nodiscard]] std::string pool_path(const Proxmox& proxmox);
 [[nodiscard]] std::vector<NeededRights> needed_rights(const Cluster& cluster,
-                                                      const std::vector<ProxmoxHost>& hosts);
+                                                      const ProxmoxState& state);
 
 /// A field of a value like "local:vm-1-disk-0,cache=none"; empty if it has none.
 [[nodiscard]] std::string field_of(std::string_view value, std::string_view key);

@@ -59,6 +59,7 @@ class ProxmoxProbe {
     read_pool();
     for (ProxmoxVm& vm : state_.vms)
       if (matters(vm)) read_vm(vm);
+    read_rights();  // those that the templates show to be needed
     read_taken_ids();
     if (error_) return std::unexpected(*error_);
     return std::move(state_);
@@ -90,7 +91,8 @@ class ProxmoxProbe {
   }
 
   void read_rights() {
-    for (const auto& needed : needed_rights(cluster_, state_.hosts)) {
+    for (const auto& needed : needed_rights(cluster_, state_)) {
+      if (state_.rights.contains(needed.path)) continue;
       const auto answer = ask("/access/permissions", {{"path", needed.path}});
       if (!answer.contains(needed.path)) continue;
       for (const auto& right : answer[needed.path].items())
@@ -140,7 +142,10 @@ class ProxmoxProbe {
     const auto host = std::ranges::find(state_.hosts, vm.host, &ProxmoxHost::name);
     return host != state_.hosts.end() && host->online &&
            state_.may(model::pool_path(proxmox_), "VM.Audit") &&
-           (vm.in_pool || cluster_.find(vm.name) != nullptr);
+           (vm.in_pool || cluster_.find(vm.name) != nullptr ||
+            std::ranges::any_of(cluster_.nodes, [&](const model::Node& node) {
+              return node.vm.template_id == vm.id;
+            }));
   }
 
   void read_vm(ProxmoxVm& vm) {

@@ -68,6 +68,16 @@ void raise_limits(model::Parameters& parameters, const model::MoveSource& source
       parameters[name] = std::to_string(least);
 }
 
+// The operator drops these extensions from all databases unless one of their parameters is set.
+void keep_extensions(const Subject& subject, model::Parameters& parameters) {
+  auto used = subject.origin ? subject.origin->source.extensions : std::vector<std::string>{};
+  for (const auto& extension : subject.cluster.postgresql.extensions)
+    used.push_back(extension.name);
+  if (std::ranges::count(used, "pg_stat_statements") > 0)
+    parameters.try_emplace("pg_stat_statements.track", "top");
+  if (std::ranges::count(used, "pgaudit") > 0) parameters.try_emplace("pgaudit.log", "none");
+}
+
 model::Result<model::Parameters> pod_parameters(const Subject& subject) {
   const auto& postgresql = subject.cluster.postgresql;
   const auto sections = with_settings({own_parameters(subject.cluster)}, postgresql.settings,
@@ -80,6 +90,7 @@ model::Result<model::Parameters> pod_parameters(const Subject& subject) {
   std::erase_if(parameters, [](const auto& each) {
     return model::is_secret_parameter(each.first, each.second) || is_of_slot_library(each.first);
   });
+  keep_extensions(subject, parameters);
   spell_sizes_out(parameters, postgresql.version.major_number);
   if (subject.origin) raise_limits(parameters, subject.origin->source);
   return parameters;
@@ -97,13 +108,10 @@ model::Result<Object> pod_rules(const Subject& subject) {
   if (subject.origin)
     for (const char* role : {model::kNodeRole, model::kReplicaRole})
       closed.lines.push_back({"host", "all", role, "all", "reject", ""});
-  const auto& pods = cluster.kubernetes.networks;
   HbaBlock clients;
-  for (const auto& networks : {pods, client_networks(cluster)})
-    for (const auto& each : networks)
-      clients.lines.push_back({"host", "all", "all", each.contains('/') ? each : host_network(each),
-                               "scram-sha-256", ""});
-  if (pods.empty()) clients.lines = {{"host", "all", "all", "all", "scram-sha-256", ""}};
+  for (const auto& network : subject.admitted_networks())
+    clients.lines.push_back({"host", "all", "all", network, "scram-sha-256", ""});
+  if (clients.lines.empty()) clients.lines = {{"host", "all", "all", "all", "scram-sha-256", ""}};
   clients.lines.push_back({"host", "all", "all", "all", "reject", ""});
   const auto admitted = with_hashed_roles(clients, cluster);
   if (!admitted) return std::unexpected(admitted.error());

@@ -38,17 +38,27 @@ Objects database_objects(const Subject& subject) {
   return objects;
 }
 
+// The server sees only the Pooler's own connections. After our rules the operator admits all
+// addresses.
 Objects pooler_objects(const Subject& subject) {
   const auto& cluster = subject.cluster;
   if (!cluster.pooler.wanted) return {};
-  const Object parameters{
-      {"default_pool_size", std::to_string(settings::pooler_pool_size(cluster))},
-      {"max_client_conn", "10000"}};
+  Object pgbouncer{{"poolMode", "transaction"},
+                   {"parameters",
+                    {{"default_pool_size", std::to_string(settings::pooler_pool_size(cluster))},
+                     {"max_client_conn", "10000"}}}};
+  if (cluster.tls.mode == model::TlsMode::required)
+    pgbouncer["parameters"]["client_tls_sslmode"] = "require";
+  for (const auto& network : subject.admitted_networks())
+    pgbouncer["pg_hba"].push_back("host all all " + network + " md5");
+  if (pgbouncer.contains("pg_hba"))
+    for (const char* others : {"0.0.0.0/0", "::/0"})
+      pgbouncer["pg_hba"].push_back(fmt::format("host all all {} reject", others));
   return {object_of("Pooler", subject.name("pooler"),
                     {{"cluster", of_cluster(subject)},
                      {"instances", 2},
                      {"type", "rw"},
-                     {"pgbouncer", {{"poolMode", "transaction"}, {"parameters", parameters}}}})};
+                     {"pgbouncer", pgbouncer}})};
 }
 
 // The operator's schedule begins with the second.

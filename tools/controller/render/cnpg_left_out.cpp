@@ -44,6 +44,7 @@ void omit_services(const Subject& subject, Omissions& out) {
 void omit_backups(const Subject& subject, Omissions& out) {
   if (!subject.cluster.backup.wanted()) return;
   out.add(!subject.has_object_store(), "ALL BACKUPS: the operator needs an object store");
+  out.add(!subject.cluster.second_repository.target.empty(), "the second repository");
   out.add(subject.has_object_store(),
           "the backups made so far, their encryption, differential backups and test restores");
 }
@@ -74,6 +75,8 @@ void omit_content(const Subject& subject, Omissions& out) {
   const auto& postgresql = subject.cluster.postgresql;
   out.add(std::ranges::count(postgresql.hba_rules, "local", &model::HbaRule::type) > 0,
           "access rules of the type local");
+  out.add(subject.cluster.pooler.wanted && !postgresql.hba_rules.empty(),
+          "pgmahout_postgresql_hba at the Pooler: its rules see the Pooler's address");
   out.add(subject.cluster.kubernetes.networks.empty(),
           "the limit on clients' addresses: set pgmahout_kubernetes_networks for it");
   if (subject.origin) {
@@ -87,6 +90,9 @@ void omit_content(const Subject& subject, Omissions& out) {
   out.add(true, "the data, and tablespaces: with --replica the data come along");
   out.add(postgresql.superuser != "postgres", "the superuser's name: it is postgres there");
   omit_own_roles(subject, out);
+  for (const auto& database : postgresql.databases)
+    out.add(!database.readers.empty() || !database.writers.empty(),
+            "the readers and writers of the database " + database.name);
   for (const auto& [name, database] : postgresql.extensions)
     out.add(database == "postgres" || database == "template1",
             fmt::format("the extension {} in {}", name, database));

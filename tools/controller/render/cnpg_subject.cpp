@@ -4,6 +4,8 @@
 
 #include "controller/model/safe_text.hpp"
 #include "model/lower_case.hpp"
+#include "render/pg_hba.hpp"
+#include "render/subject.hpp"
 #include "settings/backup_target.hpp"
 
 namespace pgmahout::render::cnpg {
@@ -18,6 +20,14 @@ std::string Subject::name(const std::string& kind, const std::string& text) cons
 
 bool Subject::has_object_store() const {
   return settings::parse_object_store(cluster.backup.target).has_value();
+}
+
+std::vector<std::string> Subject::admitted_networks() const {
+  std::vector<std::string> all;
+  if (cluster.kubernetes.networks.empty()) return all;
+  for (const auto& networks : {cluster.kubernetes.networks, client_networks(cluster)})
+    for (const auto& each : networks) all.push_back(each.contains('/') ? each : host_network(each));
+  return all;
 }
 
 std::string Subject::role_in_pods(const std::string& role) const {

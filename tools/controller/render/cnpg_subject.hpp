@@ -31,6 +31,8 @@ struct Subject {
   /// The same for a role or database, whose name may be any text.
   [[nodiscard]] std::string name(const std::string& kind, const std::string& text) const;
   [[nodiscard]] bool has_object_store() const;
+  /// Those from which clients may log in; empty: all.
+  [[nodiscard]] std::vector<std::string> admitted_networks() const;
   /// The name of that role in a cluster that begins empty; empty: it has no such role.
   [[nodiscard]] std::string role_in_pods(const std::string& role) const;
 };

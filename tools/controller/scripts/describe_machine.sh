@@ -13,7 +13,8 @@ say() { printf '%s=%s\n' "$1" "$(printf '%s' "$2" | tr '\n\t' '  ')"; }
 have() { command -v "$1" >/dev/null 2>&1; }
 
 identity() {
-  say clock_ms "$(date +%s%3N)"
+  # Not every date knows %3N.
+  say clock_ms "$(($(date +%s%N) / 1000000))"
   say os_id "$(. /etc/os-release; printf %s "$ID")"
   # Debian testing has no VERSION_ID.
   say os_version "$(. /etc/os-release; [ "$VERSION_CODENAME" != forky ] || VERSION_ID=14; printf %s "$VERSION_ID")"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "controller/act/bootstrap/key_pair.hpp"
 #include "controller/act/machines/vm_host_key.hpp"
@@ -84,7 +85,7 @@ class MachineRun {
     if (!state) return std::unexpected(state.error());
     state_ = *std::move(state);
     if (!order_.wish.destroys && decide::sees_pool(order_.cluster, state_)) probe_addresses();
-    auto plan = decide::plan_machines({order_.cluster, order_.wish, state_, addresses_});
+    auto plan = decide::plan_machines({order_.cluster, order_.wish, state_, addresses_, grown_});
     if (plan) outcome_.notes = plan->notes;
     return plan;
   }
@@ -96,8 +97,9 @@ class MachineRun {
              own_vm(order_.cluster.proxmox, state_, target.node) != nullptr;
     });
     ports::ThreadRunner runner;
-    const auto uses = ports::at_once(
-        runner, unknown, [&](const ports::Target& target) { return address_use(tools_, target); });
+    const auto uses = ports::at_once(runner, unknown, [&](const ports::Target& target) {
+      return address_use(tools_, target, order_.cluster.find(target.node)->address);
+    });
     for (std::size_t at = 0; at < uses.size(); ++at) addresses_[unknown[at].node] = uses[at];
   }
 
@@ -116,6 +118,7 @@ class MachineRun {
       return std::unexpected(done.error());
     }
     outcome_.steps.push_back(step.words);
+    if (step.action == model::MachineAction::grow) grown_.insert(step.id);
     return true;
   }
 
@@ -177,6 +180,7 @@ class MachineRun {
   HostKeyTools tools_;
   model::ProxmoxState state_;
   model::AddressUses addresses_;
+  std::set<int> grown_;
   std::vector<model::MachineStep> agreed_;
   std::string latest_;  // the step that was begun last
   model::MachinesOutcome outcome_;

@@ -67,18 +67,33 @@ model::Result<Claim> await_claim(const HostKeyTools& tools, const ports::Target&
   };
   if (wait_until(heard, tools.deadline.within(kFirstBootTimeout), kFirstLoginInterval))
     return claim;
-  return std::unexpected(model::Error{
-      .what = "the new VM cannot be logged in to: " + claim.error().what,
-      .hint = "see its console in Proxmox; check its bridge, VLAN and gateway, and that its image "
-              "has cloud-init"});
+  return std::unexpected(
+      model::Error{.what = "the new VM cannot be logged in to: " + claim.error().what,
+                   .hint = "see its console in Proxmox. If its bridge, VLAN or gateway is wrong, "
+                           "correct the inventory and run this again. If its image lacks "
+                           "cloud-init, begin with pgmahout machines destroy"});
+}
+
+// A machine that drops all packets still answers ARP, which the attempt at SSH has just asked.
+bool shows_life(const HostKeyTools& tools, const std::string& address) {
+  const ports::Command ask{
+      .argv = {"sh", "-c",
+               R"(ip neighbour show to "$0" | grep -q REACHABLE || ping -c 1 -W 1 "$0")", address}};
+  return ports::run_checked(tools.shell, {}, ask, tools.deadline.within(kAddressProbeTimeout))
+      .has_value();
 }
 
 }  // namespace
 
-model::AddressUse address_use(const HostKeyTools& tools, const ports::Target& target) {
+// Behind a jump host or a forwarded port, it is not the node's address that answers.
+model::AddressUse address_use(const HostKeyTools& tools, const ports::Target& target,
+                              const std::string& address) {
   const auto key = tools.probe.host_key(target, tools.deadline.within(kAddressProbeTimeout));
   if (key) return {.answers = true, .pinned = key->state == model::HostKeyState::pinned};
-  return {.answers = false, .pinned = has_pinned_key(tools, target)};
+  const bool is_direct = target.ssh->host == address && target.ssh->carrier.argv.empty();
+  return {.pinned = has_pinned_key(tools, target),
+          .is_taken = is_direct && (key.error().what.contains("Connection refused") ||
+                                    shows_life(tools, address))};
 }
 
 model::Result<void> prove_host_key(const HostKeyTools& tools, const ports::Target& target,

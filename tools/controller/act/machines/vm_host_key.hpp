@@ -14,7 +14,8 @@ struct HostKeyTools {
   std::filesystem::path scratch;  ///< a file of our own, for a key that is not proven yet
 };
 
-[[nodiscard]] model::AddressUse address_use(const HostKeyTools& tools, const ports::Target& target);
+[[nodiscard]] model::AddressUse address_use(const HostKeyTools& tools, const ports::Target& target,
+                                            const std::string& address);
 
 /// Waits for the new VM, and pins its key if the machine that has this key knows the serial number.
 /// The number is never sent. Errors: refused for an impostor or another pinned key; failed.

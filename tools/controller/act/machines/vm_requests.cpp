@@ -1,6 +1,7 @@
 #include "controller/act/machines/vm_requests.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -120,6 +121,23 @@ ApiParameters cloud_init_drive(const model::Proxmox& proxmox, const ProxmoxVm& v
   return {{bus + std::to_string(slot), proxmox.storage + ":cloudinit"}};
 }
 
+// A clone has all settings of its template. The password would open an account with sudo, and
+// most snippets replace our login or address.
+ApiParameters clone_settings(ApiParameters own, const ProxmoxVm& vm) {
+  for (const std::string kept : {"firewall", "mtu", "queues", "rate"})
+    if (const auto value = model::field_of(vm.setting("net0"), kept); !value.empty())
+      own["net0"] += fmt::format(",{}={}", kept, value);
+  std::vector<std::string> deleted;
+  for (const char* name : {"cipassword", "sockets", "vcpus"})
+    if (vm.config.contains(name)) deleted.emplace_back(name);
+  if (const auto vendor = model::field_of(vm.setting("cicustom"), "vendor"); !vendor.empty())
+    own["cicustom"] = "vendor=" + vendor;
+  else if (vm.config.contains("cicustom"))
+    deleted.emplace_back("cicustom");
+  if (!deleted.empty()) own["delete"] = fmt::format("{}", fmt::join(deleted, ","));
+  return own;
+}
+
 // Any user with VM.Audit can read the serial number, so it goes when it has served.
 ApiParameters finished(const ProxmoxVm& vm) {
   std::string notes;
@@ -146,7 +164,7 @@ ports::ApiRequest request_for(const model::Cluster& cluster, const model::Proxmo
   };
   switch (step.action) {
     case MachineAction::configure:
-      return put("/config", merged(own_settings(cluster, step, identity),
+      return put("/config", merged(clone_settings(own_settings(cluster, step, identity), vm),
                                    cloud_init_drive(cluster.proxmox, vm)));
     case MachineAction::grow:
       return put("/resize", {{"disk", vm.disks().empty() ? "scsi0" : vm.disks().front()},

@@ -28,7 +28,10 @@ std::string cannot_run(const model::Proxmox& proxmox, const model::ProxmoxState&
   if (auto why = lacks_storage(host, proxmox.storage, "images"); !why.empty()) return why;
   if (node.vm.template_id == 0) return lacks_storage(host, proxmox.image_storage, "import");
   const model::ProxmoxVm* source = state.find(node.vm.template_id);
-  if (source != nullptr && (source->host == host.name || host.storages.at(proxmox.storage).shared))
+  const auto is_shared = [&](const std::string& storage) { return state.is_shared(storage); };
+  if (source != nullptr &&
+      (source->host == host.name ||
+       (is_shared(proxmox.storage) && std::ranges::all_of(source->storages(), is_shared))))
     return {};
   return fmt::format("does not reach the template {}", node.vm.template_id);
 }

@@ -21,7 +21,7 @@ model::Result<void> check_rights(const model::Cluster& cluster, const model::Pro
   std::vector<std::string> commands;
   std::set<std::string> roles;
   if (!sees_pool(cluster, state)) commands.push_back("pveum pool add " + cluster.proxmox.pool);
-  for (const auto& [path, role, rights] : needed_rights(cluster, state.hosts)) {
+  for (const auto& [path, role, rights] : needed_rights(cluster, state)) {
     std::vector<std::string> lacking;
     for (const auto& right : rights)
       if (!state.may(path, right)) lacking.push_back(right);
@@ -33,6 +33,8 @@ model::Result<void> check_rights(const model::Cluster& cluster, const model::Pro
                                    path, role, token.substr(0, token.find('!')), token));
   }
   if (missing.empty()) return {};
+  if (roles.contains("pgmahout-bridge"))
+    commands.emplace_back("# for a VNet, put its SDN zone in the place of localnetwork");
   return refuse(fmt::format("the token {} lacks {}", token, fmt::join(missing, "; ")),
                 fmt::format("run this as root on a Proxmox node; \"already exists\" does no "
                             "harm:\n    {}",

@@ -23,6 +23,18 @@ bool vm_has_address(const ProxmoxVm& vm, const std::string& address) {
   return model::field_of(network, address.contains(':') ? "ip6" : "ip").starts_with(address + "/");
 }
 
+// Without a name server in the inventory, a clone keeps its template's.
+bool has_wanted_network(const model::Proxmox& proxmox, const model::Node& node,
+                        const ProxmoxVm& vm) {
+  const std::string device = vm.setting("net0");
+  return vm_has_address(vm, node.address) && model::field_of(device, "bridge") == proxmox.bridge &&
+         model::field_of(device, "tag") ==
+             (proxmox.vlan == 0 ? "" : std::to_string(proxmox.vlan)) &&
+         model::field_of(vm.setting("ipconfig0"), node.address.contains(':') ? "gw6" : "gw") ==
+             proxmox.gateway &&
+         (proxmox.name_server.empty() || vm.setting("nameserver") == proxmox.name_server);
+}
+
 bool may_be_out_of_reach(const ProxmoxVm& vm, const std::string& node) {
   return vm.in_pool && vm.config.empty() && (vm.name.empty() || vm.name == node);
 }
@@ -154,6 +166,11 @@ class MachinePlanner {
       return refuse(fmt::format("an unknown machine answers at {}, which {} is to get",
                                 node.ssh_host, node.name),
                     "choose a free address; if that machine is the node, pin its host key");
+    if (use.is_taken && !situation_.wish.addresses_are_free)
+      return refuse(fmt::format("a machine without SSH answers at {}, which {} is to get",
+                                node.address, node.name),
+                    "choose a free address; if only a router answers there, run pgmahout machines "
+                    "create --addresses-are-free");
     if (!use.pinned || situation_.wish.replaces) return {};
     return refuse(
         fmt::format("{} has no VM, but a host key is pinned for {}", node.name, node.ssh_host),
@@ -187,18 +204,26 @@ class MachinePlanner {
   }
 
   void finish(const model::Node& node, const ProxmoxVm& vm) {
-    if (vm.disk_gb() < node.vm.disk_gb)
+    if (vm.disk_gb() < node.vm.disk_gb && !situation_.grown.contains(vm.id))
       add(MachineAction::grow, vm, fmt::format("grow its disk to {} GiB", node.vm.disk_gb));
     if (!vm.running) add(MachineAction::start, vm, "start it");
     add(MachineAction::prove, vm, "prove and pin its host key, and protect the VM");
   }
 
+  // cloud-init reads the network only at a boot.
+  void resume(const model::Node& node, ProxmoxVm vm) {
+    if (secret_serial(vm).empty() || !has_wanted_network(cluster_.proxmox, node, vm)) {
+      if (vm.running)
+        add(MachineAction::stop, vm, "switch it off, because its network is not the inventory's");
+      vm.running = false;
+      configure(node, vm);
+    }
+    finish(node, vm);
+  }
+
   // A finished VM belongs to its administrator: differences are only reported.
   void complete(const model::Node& node, const ProxmoxVm& vm) {
-    if (is_unfinished(vm)) {
-      if (secret_serial(vm).empty()) configure(node, vm);
-      return finish(node, vm);
-    }
+    if (is_unfinished(vm)) return resume(node, vm);
     if (!vm.running) add(MachineAction::start, vm, "start it");
     const std::string memory = vm.setting("memory");
     const int memory_mb =
@@ -210,6 +235,11 @@ class MachinePlanner {
       plan_.notes.push_back(
           fmt::format("{}: {} is left as it is, although the inventory asks for {} GiB, {}",
                       node.name, vm_in_words(vm), node.vm.disk_gb, equipment(node)));
+    else if (!has_wanted_network(cluster_.proxmox, node, vm))
+      plan_.notes.push_back(
+          fmt::format("{}: {} keeps its bridge, VLAN, gateway and name server, although the "
+                      "inventory differs. Change them in Proxmox",
+                      node.name, vm_in_words(vm)));
   }
 
   const MachineSituation& situation_;

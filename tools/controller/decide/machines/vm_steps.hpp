@@ -10,6 +10,9 @@ struct MachineSituation {
   const model::MachineWish& wish;
   const model::ProxmoxState& state;
   const model::AddressUses& addresses;  ///< of the wished nodes that have no VM
+  /// The VMs whose resize has succeeded. After one that timed out, Proxmox goes on showing the old
+  /// size.
+  const std::set<int>& grown;
 };
 
 [[nodiscard]] bool is_wished(const model::MachineWish& wish, const std::string& node);

@@ -1,11 +1,14 @@
 #include "controller/inventory/init/proxmox_questions.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
 #include "controller/inventory/init/new_files.hpp"
+#include "controller/model/platforms.hpp"
 #include "model/parse.hpp"
 #include "settings/address.hpp"
 
@@ -13,7 +16,7 @@ namespace pgmahout::inventory {
 
 namespace {
 
-constexpr std::string_view kNoFingerprint = "none";
+constexpr std::string_view kNoProxmoxValue = "none";
 
 std::string usual_image(const InitInput& input) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 2> kReleases{
@@ -32,15 +35,38 @@ std::string usual_gateway(const InitInput& input) {
   return to_string(network->base);
 }
 
+std::string unless_none(const std::string& answer) {
+  return answer == kNoProxmoxValue ? "" : answer;
+}
+
+std::string objection_unless_none(std::string_view key, const std::string& answer) {
+  return answer == kNoProxmoxValue ? "" : objection_of_table(key, answer);
+}
+
+std::string objection_to_system(const InitInput& input) {
+  std::vector<std::string_view> known;
+  for (const auto& platform : model::platforms()) known.push_back(platform.id);
+  return std::ranges::count(known, input.system) > 0
+             ? ""
+             : fmt::format("must be one of {}", fmt::join(known, ", "));
+}
+
+// The versions of the packages have followed from the system.
+bool is_of_another_system(const InitInput& input) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kNames{
+      {{"ubuntu", "ubuntu"}, {"debian-12", "debian12"}, {"debian-13", "debian13"}}};
+  const std::string file = input.proxmox_source.substr(input.proxmox_source.rfind('/') + 1);
+  return !input.system.empty() && std::ranges::any_of(kNames, [&](const auto& each) {
+    return file.contains(each.first) && !input.system.starts_with(each.second);
+  });
+}
+
 std::string objection_to_source(const InitInput& input) {
+  if (is_of_another_system(input))
+    return "this image is not of the system " + input.system + "; begin again to choose another";
   const bool is_template = model::parse_number<int>(input.proxmox_source).has_value();
   return objection_of_table(is_template ? "pgmahout_proxmox_template" : "pgmahout_proxmox_image",
                             input.proxmox_source);
-}
-
-std::string objection_to_fingerprint(const InitInput& input) {
-  if (input.proxmox_fingerprint == kNoFingerprint) return {};
-  return objection_of_table("pgmahout_proxmox_fingerprint", input.proxmox_fingerprint);
 }
 
 constexpr std::array kProxmoxQuestions{
@@ -52,7 +78,11 @@ constexpr std::array kProxmoxQuestions{
     Question{"--proxmox-fingerprint", "pgmahout_proxmox_fingerprint",
              "Fingerprint of its certificate (\"pvenode cert info\" there), or none if this "
              "machine trusts its CA",
-             "3A:F1:...:9C", &InitInput::proxmox_fingerprint, nullptr, objection_to_fingerprint},
+             "3A:F1:...:9C", &InitInput::proxmox_fingerprint, nullptr,
+             [](const InitInput& input) {
+               return objection_unless_none("pgmahout_proxmox_fingerprint",
+                                            input.proxmox_fingerprint);
+             }},
     Question{"--proxmox-storage", "pgmahout_proxmox_storage", "Storage for the disks", "local-zfs",
              &InitInput::proxmox_storage,
              [](const InitInput&) { return default_of_table("pgmahout_proxmox_storage"); },
@@ -65,10 +95,24 @@ constexpr std::array kProxmoxQuestions{
              [](const InitInput& input) {
                return objection_of_table("pgmahout_proxmox_bridge", input.proxmox_bridge);
              }},
+    Question{"--proxmox-vlan", "pgmahout_proxmox_vlan", "VLAN tag of that network", "20",
+             &InitInput::proxmox_vlan,
+             [](const InitInput&) { return std::string(kNoProxmoxValue); },
+             [](const InitInput& input) {
+               return objection_unless_none("pgmahout_proxmox_vlan", input.proxmox_vlan);
+             }},
     Question{"--proxmox-gateway", "pgmahout_proxmox_gateway", "Router of that network", "10.0.0.1",
              &InitInput::proxmox_gateway, usual_gateway,
              [](const InitInput& input) {
                return objection_of_table("pgmahout_proxmox_gateway", input.proxmox_gateway);
+             }},
+    Question{"--proxmox-name-server", "pgmahout_proxmox_name_server",
+             "DNS server, or none if the VMs reach that of their Proxmox node", "10.0.0.53",
+             &InitInput::proxmox_name_server,
+             [](const InitInput&) { return std::string(kNoProxmoxValue); },
+             [](const InitInput& input) {
+               return objection_unless_none("pgmahout_proxmox_name_server",
+                                            input.proxmox_name_server);
              }},
     Question{"--proxmox-source", "pgmahout_proxmox_image",
              "URL of a cloud image, or ID of a template with cloud-init", "9000",
@@ -79,17 +123,27 @@ constexpr std::array kProxmoxQuestions{
 
 std::span<const Question> proxmox_questions() { return kProxmoxQuestions; }
 
+Question system_question() {
+  return {"--system",
+          "",
+          "System of the VMs' image or template",
+          "ubuntu24",
+          &InitInput::system,
+          [](const InitInput&) { return std::string("debian13"); },
+          objection_to_system};
+}
+
 model::NewProxmox new_proxmox(const InitInput& input) {
   const int template_id = model::parse_number<int>(input.proxmox_source).value_or(0);
-  return {
-      .settings = {.url = input.proxmox_url,
-                   .fingerprint =
-                       input.proxmox_fingerprint == kNoFingerprint ? "" : input.proxmox_fingerprint,
-                   .storage = input.proxmox_storage,
-                   .bridge = input.proxmox_bridge,
-                   .gateway = input.proxmox_gateway,
-                   .image = template_id == 0 ? input.proxmox_source : ""},
-      .template_id = template_id};
+  return {.settings = {.url = input.proxmox_url,
+                       .fingerprint = unless_none(input.proxmox_fingerprint),
+                       .storage = input.proxmox_storage,
+                       .bridge = input.proxmox_bridge,
+                       .vlan = model::parse_number<int>(input.proxmox_vlan).value_or(0),
+                       .gateway = input.proxmox_gateway,
+                       .name_server = unless_none(input.proxmox_name_server),
+                       .image = template_id == 0 ? input.proxmox_source : ""},
+          .template_id = template_id};
 }
 
 std::string proxmox_text(const model::NewProxmox& wanted) {
@@ -109,15 +163,17 @@ std::string proxmox_text(const model::NewProxmox& wanted) {
       "{}\n"
       "pgmahout_proxmox_storage: {}\n"
       "pgmahout_proxmox_bridge: {}\n"
+      "pgmahout_proxmox_vlan: {}\n"
       "pgmahout_proxmox_gateway: {}\n"
+      "pgmahout_proxmox_name_server: {}\n"
       "pgmahout_proxmox_cores: {}\n"
       "pgmahout_proxmox_memory_mb: {}\n"
       "pgmahout_proxmox_disk_gb: {}\n",
       yaml_text(proxmox.url), yaml_text(proxmox.fingerprint), yaml_text(proxmox.mark),
       default_of_table("pgmahout_proxmox_pool"), source, yaml_text(proxmox.storage),
-      yaml_text(proxmox.bridge), yaml_text(proxmox.gateway),
-      default_of_table("pgmahout_proxmox_cores"), default_of_table("pgmahout_proxmox_memory_mb"),
-      default_of_table("pgmahout_proxmox_disk_gb"));
+      yaml_text(proxmox.bridge), proxmox.vlan, yaml_text(proxmox.gateway),
+      yaml_text(proxmox.name_server), default_of_table("pgmahout_proxmox_cores"),
+      default_of_table("pgmahout_proxmox_memory_mb"), default_of_table("pgmahout_proxmox_disk_gb"));
 }
 
 }  // namespace pgmahout::inventory

@@ -16,4 +16,7 @@ namespace pgmahout::inventory {
 /// The file group_vars/postgres/proxmox.yml.
 [[nodiscard]] std::string proxmox_text(const model::NewProxmox& wanted);
 
+/// VMs that do not exist yet cannot be asked for their system.
+[[nodiscard]] Question system_question();
+
 }  // namespace pgmahout::inventory

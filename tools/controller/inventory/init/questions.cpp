@@ -282,6 +282,9 @@ std::string default_of_table(std::string_view key) {
 
 std::vector<Question> questions(const InitInput& input) {
   std::vector<Question> all(kQuestions.begin(), kQuestions.end());
+  // With an image as an option, a script may leave the system out, and gets a caution.
+  if (input.proxmox && input.proxmox_source.empty())
+    all.insert(std::ranges::find(all, "--pg-version", &Question::option), system_question());
   if (input.proxmox) std::ranges::copy(proxmox_questions(), std::back_inserter(all));
   return all;
 }
@@ -320,7 +323,7 @@ model::Error with_option_names(model::Error error) {
   error.where.reset();
   for (std::string* text : {&error.what, &error.hint}) {
     for (const auto& question : questions({.proxmox = true}))
-      replace_name(*text, question.key, question.option);
+      if (!question.key.empty()) replace_name(*text, question.key, question.option);
     replace_name(*text, "ansible_host", "--nodes");
     replace_name(*text, "pgmahout_witness", "--witness");
     replace_name(*text, "pgmahout_entry_address", "--entry-address");

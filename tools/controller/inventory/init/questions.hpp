@@ -34,7 +34,9 @@ struct InitInput {
   std::string proxmox_fingerprint;
   std::string proxmox_storage;
   std::string proxmox_bridge;
+  std::string proxmox_vlan;
   std::string proxmox_gateway;
+  std::string proxmox_name_server;
   std::string proxmox_source;  ///< the URL of an image, or the ID of a template
 };
 

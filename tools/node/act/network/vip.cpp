@@ -8,11 +8,6 @@ namespace {
 
 bool is_ipv6(const Context& context) { return context.cluster.vip.contains(':'); }
 
-std::string own_device(const Context& context) {
-  const auto& given = context.cluster.vip_interface;
-  return given.empty() ? context.addresses.device_with(context.self.address) : given;
-}
-
 std::string with_prefix(const Context& context) {
   return fmt::format("{}/{}", context.cluster.vip, context.cluster.network_prefix);
 }
@@ -21,7 +16,7 @@ std::string with_prefix(const Context& context) {
 ports::Command arping(const Context& context, std::vector<std::string> words) {
   ports::Command command{.argv = {"sudo", "-n", context.layout.arping_command}};
   command.argv.insert(command.argv.end(), words.begin(), words.end());
-  command.argv.insert(command.argv.end(), {"-w", "1", "-I", own_device(context)});
+  command.argv.insert(command.argv.end(), {"-w", "1", "-I", vip_device(context)});
   return command;
 }
 
@@ -34,6 +29,11 @@ std::string hardware_address_in(const std::string& printed) {
 }
 
 }  // namespace
+
+std::string vip_device(const Context& context) {
+  const auto& given = context.cluster.vip_interface;
+  return given.empty() ? context.addresses.device_with(context.self.address) : given;
+}
 
 bool vip_is_here(const Context& context) {
   return !context.addresses.device_with(context.cluster.vip).empty();
@@ -52,7 +52,7 @@ model::Result<bool> drop_vip(const Context& context) {
 // The arguments must match sudoers and pgpool.conf.
 model::Result<void> take_vip(const Context& context) {
   ports::Command command{.argv = {"sudo", "-n", context.layout.ip_command, "addr", "add",
-                                  with_prefix(context), "dev", own_device(context)}};
+                                  with_prefix(context), "dev", vip_device(context)}};
   if (is_ipv6(context)) command.argv.insert(command.argv.end(), {"preferred_lft", "0"});
   return model::without_value(run_program(context, command));
 }

@@ -6,6 +6,9 @@
 
 namespace pgmahout::act {
 
+/// The device that would get the address, by its present name.
+[[nodiscard]] std::string vip_device(const Context& context);
+
 /// Whether this node has the virtual IP.
 [[nodiscard]] bool vip_is_here(const Context& context);
 

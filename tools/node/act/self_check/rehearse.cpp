@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "model/fence_record.hpp"
+#include "node/act/network/vip.hpp"
 #include "ports/clock.hpp"
 #include "render/sudoers.hpp"
 
@@ -52,12 +53,6 @@ bool lists(const std::string& listed, const Words& command) {
   return plain.contains(fmt::format("NOPASSWD: {}\n", fmt::join(command, " ")));
 }
 
-std::string device_of_vip(const Context& context) {
-  if (!context.cluster.vip_interface.empty()) return context.cluster.vip_interface;
-  if (!context.self.interface.empty()) return context.self.interface;
-  return context.addresses.device_with(context.self.address);
-}
-
 // Whether another node may order this sudo command. The other commands serve only this node.
 bool is_ordered(const Context& context, const Words& command) {
   const auto& layout = context.layout;
@@ -72,7 +67,7 @@ model::Result<void> may_act_as_root(const Context& context) {
   const auto listed = ask_sudo(context, {});
   for (const auto& command : render::root_commands(
            {.cluster = context.cluster, .node = context.self, .layout = context.layout},
-           device_of_vip(context))) {
+           vip_device(context))) {
     if (!is_ordered(context, command) || (listed && lists(*listed, command))) continue;
     if (const auto allowed = ask_sudo(context, command); !allowed)
       return std::unexpected(
