@@ -4,8 +4,10 @@ import os
 import pty
 import re
 import shlex
+import shutil
 import signal
 import subprocess
+import tarfile
 from collections import Counter
 from pathlib import Path
 
@@ -528,6 +530,42 @@ def test_init_asks_for_proxmox_and_keeps_the_token_secret(user, datacenter, prox
         user.pgmahout, "init", user.home / "other", *words[2:], "--proxmox-url", proxmox.url, "--proxmox-fingerprint", "none",
         "--proxmox-source", "9000", "--proxmox-token-file", user.home / "token", code=INVALID)
     assert not (user.home / "other").exists()
+
+
+def boot_with(datacenter, vmid, path, text):
+    guests = datacenter.guests
+    guests.stop(vmid)
+    (guests.folder / str(vmid) / path).write_text(text, "ascii")
+    guests.start(vmid, datacenter.vms[vmid].config)
+    subprocess.run(["timeout", "60", "sh", "-c", 'until ssh-keyscan "$0"; do sleep 0.1; done', guests.addresses[vmid]], check=True)
+
+
+def test_a_failed_bootstrap_packs_the_cause_and_no_secret(user, datacenter):
+    """These VMs lack systemd, so it ends before any cluster exists."""
+    user.creates()
+    password = user.settings["pgmahout_postgres_password"]
+    boot_with(datacenter, 101, "etc/resolv.conf", f"# of postgres2 {password} {SECRET}\n")
+    for _ in range(2):
+        archive = Path(re.search(r"attach (.*gz)", user.type("bootstrap", "--yes", code=NOT_WELL))[1])
+    with tarfile.open(archive) as packed:
+        files = {Path(each.name).name: packed.extractfile(each).read().decode() for each in packed if each.isfile()}
+    assert "systemd" in files["bootstrap.json"] and "# of postgres2" in files["postgres2.txt"] and "ansible [core" in files["controller.txt"]
+    assert not [name for name, text in files.items() if password in text or SECRET in text]
+    assert archive.stat().st_mode & 0o777 == 0o600
+
+
+def test_the_clocks_are_compared_also_where_date_ignores_a_width(user, datacenter):
+    """As that of uutils 0.8 does."""
+    shim = Path(f"/dev/shm/date-{user.net}/date")
+    shim.parent.mkdir()
+    shim.write_text("#!/bin/sh\nexec /usr/bin/date \"$(echo \"$1\" | sed s/%3N/%N/)\"\n", "ascii")
+    shim.chmod(0o755)
+    user.creates()
+    for vmid in datacenter.vms:
+        boot_with(datacenter, vmid, "etc/sudoers.d/path", f"Defaults secure_path={shim.parent}:/usr/bin:/usr/sbin\n")
+    checks = json.loads(user.type("preflight", "--json", code=None))["checks"]
+    shutil.rmtree(shim.parent)
+    assert [check["verdict"] for check in checks if check["id"] == "time.agree"] == ["ok"]
 
 
 def test_preflight_warns_of_what_defeats_the_cluster(user, datacenter):

@@ -168,6 +168,7 @@ ExitCode bootstrap(const BootstrapOptions& options) {
   work.result.cluster = loaded->cluster.name;
   work.result.check = options.check;
   carry_out(work, *playbook);
+  offer_bundle(work);
   if (options.json) std::cout << report::bootstrap_json(work.result);
   return work.result.exit_code;
 }

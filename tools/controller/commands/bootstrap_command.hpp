@@ -73,5 +73,7 @@ template <typename Value>
 [[nodiscard]] bool trust_hosts(BootstrapWork& work);
 /// Step 2: ensures that Ansible's user can log in everywhere by key and become root.
 [[nodiscard]] bool ensure_ansible_login(BootstrapWork& work);
+/// After a failure: packs the results and the machines' logs, and names that file.
+void offer_bundle(BootstrapWork& work);
 
 }  // namespace pgmahout::cli
