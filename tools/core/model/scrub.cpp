@@ -377,6 +377,9 @@ std::vector<Secret> secrets_of(const Cluster& cluster) {
                           cluster.second_repository.key,
                           cluster.second_repository.secret,
                           cluster.proxmox.token};
+  // Proxmox shows a new token's secret without its name.
+  if (const std::string token = cluster.proxmox.token.reveal(); token.contains('='))
+    all.emplace_back(token.substr(token.find('=') + 1));
   for (const auto& user : cluster.postgresql.users) {
     all.push_back(user.password);
     all.push_back(user.password_hash);
