@@ -38,9 +38,12 @@ def ticks(cluster):
     return int(in_ledger(cluster, "SELECT count(*) FROM ticks"))
 
 
-def test_they_go_through_a_major_upgrade(cluster):
+def test_a_new_cluster_has_them(cluster):
     kinds.deploy_with_backups(cluster)
     in_ledger(cluster, CONTENTS)
+
+
+def test_they_go_through_a_major_upgrade(cluster):
     upgrade(cluster, "--to", NEW, "--yes")
     upgrade(cluster, "finish", "--yes")
     assert serving(cluster) == {NEW} and in_ledger(cluster, DISTANCE) == "321"

@@ -131,10 +131,10 @@ class Survey {
                    std::filesystem::weakly_canonical(installed_path(wanted_.from, file), failure)});
     const std::string prefix = fmt::format("postgresql-{}", wanted_.from);
     const std::string server = fmt::format("postgresql-{}", wanted_.to);
+    // PostGIS has its control files in a package "-scripts", on which that of its library depends.
+    const auto end = std::min(owner.find("-scripts:"), owner.find(':'));
     const std::string package =
-        owner.starts_with(prefix)
-            ? server + owner.substr(prefix.size(), owner.find(':') - prefix.size())
-            : "";
+        owner.starts_with(prefix) ? server + owner.substr(prefix.size(), end - prefix.size()) : "";
     const bool is_there = std::filesystem::exists(installed_path(wanted_.to, file), failure);
     if (!package.empty() && !policies_.contains(package))
       policies_[package] = output_of({"env", "LC_ALL=C", "apt-cache", "policy", package});
