@@ -16,7 +16,7 @@
         packages_installed: "{{ cluster_state_probe.packages }}"
   post_tasks:
     # A package may have changed them, as Debian's Pgpool-II does with the mode of pool_passwd.
-    - name: Forget the probed states of the files
+    - name: Forget the probed states of the files # noqa: no-handler
       ansible.builtin.set_fact:
         cluster_state_files_known: {}
       when: packages_installation.changed | default(false)
