@@ -124,6 +124,11 @@ constexpr std::array kStatements{
                 return Rows{.columns = {}, .rows = {session.state()}};
               }},
     Statement{"pg_try_advisory_lock", try_lock},
+    // No collation has a version here. Which standby sorts otherwise is the day's choice.
+    Statement{"AND NOT datistemplate", no_rows},
+    Statement{"pg_database_collation_actual_version", no_rows},
+    Statement{"::int >= 150000",
+              [](Session&, const ports::Query&) -> model::Result<Rows> { return one("t"); }},
     // No WAL file is deleted under a server.
     Statement{"WITH needed(lsn", no_rows},
     Statement{"AND safe_wal_size <", no_rows},
