@@ -49,6 +49,9 @@ foreach(name IN ITEMS failover follow_primary escalation de_escalation recovery_
   install(FILES ${link} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
 endforeach()
 
+install(PROGRAMS node/programs/on_device.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout RENAME on_device
+  COMPONENT node)
+
 # pg_rewind loads it, and has no sanitizers: so it gets none of our options.
 add_library(rewind_filter MODULE ${REWIND_FILTER_SOURCE})
 set_target_properties(rewind_filter PROPERTIES PREFIX "")

@@ -12,6 +12,7 @@
 #include <fstream>
 
 #include "fake_node.hpp"
+#include "node/act/network/vip.hpp"
 
 using namespace pgmahout;
 using ports::Duration;
@@ -110,4 +111,20 @@ TEST_CASE("a new address is announced exactly four times, a wrong address never"
   CHECK(world.count(kAnnounce) == 1);
   world.look_for(Duration{20000});
   CHECK(world.count(kAnnounce) == 4);
+}
+
+TEST_CASE(
+    "the virtual IP is taken by the device's name that sudoers has, or else by root's lookup") {
+  auto node = node_with(kAway);
+  node.cluster.vip_interface = "";
+  node.cluster.nodes[0].address = kLoopback;
+  const auto taken_by = [&](const std::string& name_at_set_up) {
+    node.cluster.nodes[0].interface = name_at_set_up;
+    REQUIRE(act::take_vip(node.context()));
+    return node.shell.lines.back();
+  };
+  CHECK(taken_by("lo") == "sudo -n /sbin/ip addr add 192.0.2.99/8 dev lo");
+  CHECK(taken_by("ens18") ==
+        "sudo -n /usr/libexec/pgmahout/on_device 127.0.0.1 /sbin/ip addr add 192.0.2.99/8 dev "
+        "DEVICE");
 }

@@ -1,10 +1,12 @@
 #include "render/pgpool_sections.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/entrance.hpp"
 #include "render/pg_enc.hpp"
 #include "render/saslprep.hpp"
+#include "render/vip_commands.hpp"
 #include "settings/derived.hpp"
 #include "settings/timers.hpp"
 
@@ -71,20 +73,10 @@ void add_heartbeat(std::vector<Parameter>& parameters, const Subject& subject, b
   }
 }
 
-// No label: it would be cut at 15 characters. preferred_lft 0 keeps the VIP from becoming the
-// source address of the node's own connections, which IPv6 would choose by its own rules.
-std::string add_address(const Subject& subject, const std::string& device) {
-  return fmt::format("/usr/bin/sudo -n {} addr add $_IP_$/{} dev {}{}", subject.layout.ip_command,
-                     subject.cluster.network_prefix, device,
-                     is_ipv6(subject.cluster.vip) ? " preferred_lft 0" : "");
-}
-
-std::string announce(const Subject& subject, const std::string& device) {
-  // IPv6 has no ARP: the kernel announces the address itself (net.ipv6.conf.*.ndisc_notify), and
-  // Pgpool-II must have a command that succeeds.
-  if (is_ipv6(subject.cluster.vip)) return "/usr/bin/true";
-  return fmt::format("/usr/bin/sudo -n {} -U $_IP_$ -w 1 -I {}", subject.layout.arping_command,
-                     device);
+// Pgpool-II must have a command that succeeds, also where nothing is to be done.
+std::string by_sudo(const std::vector<std::string>& words) {
+  if (words.empty()) return "/usr/bin/true";
+  return fmt::format("/usr/bin/sudo -n {}", fmt::join(words, " "));
 }
 
 }  // namespace
@@ -275,16 +267,16 @@ model::Result<Section> pgpool_vip(const Subject& subject) {
     return Section{.title = "Watchdog: virtual IP address",
                    .note = "Pgpool-II moves none: every node is an entrance.",
                    .parameters = {{name, ""}}};
+  const auto commands =
+      vip_commands(subject, cluster.vip_interface.empty() ? kDeviceOfAddress : *device, "$_IP_$");
   return Section{.title = "Watchdog: virtual IP address",
                  .note = "These exact commands stand in sudoers.d/pgmahout.",
                  .parameters = {{name, cluster.vip},
                                 {"if_cmd_path", directory_of(layout.ip_command)},
-                                {"if_up_cmd", add_address(subject, *device)},
-                                {"if_down_cmd",
-                                 fmt::format("/usr/bin/sudo -n {} addr del $_IP_$/{} dev {}",
-                                             layout.ip_command, cluster.network_prefix, *device)},
+                                {"if_up_cmd", by_sudo(commands.add)},
+                                {"if_down_cmd", by_sudo(commands.remove)},
                                 {"arping_path", directory_of(layout.arping_command)},
-                                {"arping_cmd", announce(subject, *device)}}};
+                                {"arping_cmd", by_sudo(commands.announce)}}};
 }
 
 }  // namespace pgmahout::render

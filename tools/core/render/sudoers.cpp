@@ -1,9 +1,8 @@
 #include "render/sudoers.hpp"
 
-#include <fmt/core.h>
-
 #include "render/quote.hpp"
 #include "render/template.hpp"
+#include "render/vip_commands.hpp"
 
 namespace pgmahout::render {
 
@@ -23,15 +22,10 @@ Result<std::string> command_line(const Words& words) {
 }
 
 void add_vip_commands(const Subject& subject, const std::string& device, std::vector<Words>& all) {
-  const auto& [cluster, node, layout] = subject;
-  const std::string address = fmt::format("{}/{}", cluster.vip, cluster.network_prefix);
-  Words add{layout.ip_command, "addr", "add", address, "dev", device};
-  if (is_ipv6(cluster.vip)) add.insert(add.end(), {"preferred_lft", "0"});
-  all.push_back(std::move(add));
-  all.push_back({layout.ip_command, "addr", "del", address, "dev", device});
-  if (!is_ipv6(cluster.vip))
-    for (const char* what : {"-U", "-D"})
-      all.push_back({layout.arping_command, what, cluster.vip, "-w", "1", "-I", device});
+  if (subject.cluster.vip.empty()) return;
+  const auto vip = vip_commands(subject, device, subject.cluster.vip);
+  for (const auto& words : {vip.add, vip.remove, vip.announce, vip.probe})
+    if (!words.empty()) all.push_back(words);
 }
 
 }  // namespace
@@ -51,7 +45,7 @@ std::vector<Words> root_commands(const Subject& subject, const std::string& devi
       all.push_back({layout.systemctl_command, verb, layout.proxy_service});
   if (cluster.pooler.wanted)
     all.push_back({layout.systemctl_command, "restart", layout.pooler_service});
-  if (!cluster.vip.empty()) add_vip_commands(subject, device, all);
+  add_vip_commands(subject, device, all);
   for (const auto& other : cluster.nodes)
     if (other.id != node.id) all.push_back({layout.ss_command, "-K", "dst", other.address});
   return all;
@@ -61,8 +55,9 @@ Files sudoers(const Subject& subject) {
   const auto device = vip_interface(subject);
   if (!device) return std::unexpected(device.error());
   TemplateData list(TemplateData::type::list);
-  // The added command only inspects the firewall. No failover needs it.
   auto commands = root_commands(subject, *device);
+  if (subject.cluster.vip_interface.empty()) add_vip_commands(subject, kDeviceOfAddress, commands);
+  // This command only inspects the firewall. No failover needs it.
   commands.push_back(model::show_internal_rules());
   for (const auto& words : commands) {
     const auto text = command_line(words);

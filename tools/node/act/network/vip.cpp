@@ -1,6 +1,6 @@
 #include "node/act/network/vip.hpp"
 
-#include <fmt/format.h>
+#include "render/vip_commands.hpp"
 
 namespace pgmahout::act {
 
@@ -8,16 +8,22 @@ namespace {
 
 bool is_ipv6(const Context& context) { return context.cluster.vip.contains(':'); }
 
-std::string with_prefix(const Context& context) {
-  return fmt::format("{}/{}", context.cluster.vip, context.cluster.network_prefix);
+// sudoers has the name that site.yml saw. After a renaming, root looks the device up.
+std::string as_sudo_knows(const Context& context, const std::string& device) {
+  const auto& seen = context.self.interface;
+  const bool is_renamed = context.cluster.vip_interface.empty() && !seen.empty() && seen != device;
+  return is_renamed ? render::kDeviceOfAddress : device;
 }
 
-// The arguments must match sudoers and pgpool.conf.
-ports::Command arping(const Context& context, std::vector<std::string> words) {
-  ports::Command command{.argv = {"sudo", "-n", context.layout.arping_command}};
-  command.argv.insert(command.argv.end(), words.begin(), words.end());
-  command.argv.insert(command.argv.end(), {"-w", "1", "-I", vip_device(context)});
-  return command;
+render::VipCommands commands_on(const Context& context, const std::string& device) {
+  return render::vip_commands(
+      {.cluster = context.cluster, .node = context.self, .layout = context.layout}, device,
+      context.cluster.vip);
+}
+
+ports::Command with_sudo(std::vector<std::string> words) {
+  words.insert(words.begin(), {"sudo", "-n"});
+  return {.argv = std::move(words)};
 }
 
 // "Unicast reply from 10.0.0.180 [52:54:00:12:34:56]  0.7ms"
@@ -32,7 +38,8 @@ std::string hardware_address_in(const std::string& printed) {
 
 std::string vip_device(const Context& context) {
   const auto& given = context.cluster.vip_interface;
-  return given.empty() ? context.addresses.device_with(context.self.address) : given;
+  if (!given.empty()) return given;
+  return as_sudo_knows(context, context.addresses.device_with(context.self.address));
 }
 
 bool vip_is_here(const Context& context) {
@@ -42,18 +49,14 @@ bool vip_is_here(const Context& context) {
 model::Result<bool> drop_vip(const Context& context) {
   const std::string device = context.addresses.device_with(context.cluster.vip);
   if (device.empty()) return false;
-  const ports::Command command{.argv = {"sudo", "-n", context.layout.ip_command, "addr", "del",
-                                        with_prefix(context), "dev", device}};
-  const auto done = run_program(context, command);
+  const auto done =
+      run_program(context, with_sudo(commands_on(context, as_sudo_knows(context, device)).remove));
   if (!done) return std::unexpected(done.error());
   return true;
 }
 
-// The arguments must match sudoers and pgpool.conf.
 model::Result<void> take_vip(const Context& context) {
-  ports::Command command{.argv = {"sudo", "-n", context.layout.ip_command, "addr", "add",
-                                  with_prefix(context), "dev", vip_device(context)}};
-  if (is_ipv6(context)) command.argv.insert(command.argv.end(), {"preferred_lft", "0"});
+  const auto command = with_sudo(commands_on(context, vip_device(context)).add);
   return model::without_value(run_program(context, command));
 }
 
@@ -61,8 +64,8 @@ model::Result<void> take_vip(const Context& context) {
 model::Result<std::optional<std::string>> holder_of_vip(const Context& context) {
   if (is_ipv6(context)) return std::nullopt;
   const ports::Target here{.node = context.self.name};
-  const auto asked =
-      context.shell.run(here, arping(context, {"-D", context.cluster.vip}), context.deadline);
+  const auto command = with_sudo(commands_on(context, vip_device(context)).probe);
+  const auto asked = context.shell.run(here, command, context.deadline);
   if (!asked) return std::unexpected(asked.error());
   if (asked->exit_status == 0) return std::nullopt;
   if (!asked->output.contains("reply"))
@@ -72,7 +75,7 @@ model::Result<std::optional<std::string>> holder_of_vip(const Context& context) 
 
 model::Result<void> announce_vip(const Context& context) {
   if (is_ipv6(context)) return {};
-  const auto command = arping(context, {"-U", context.cluster.vip});
+  const auto command = with_sudo(commands_on(context, vip_device(context)).announce);
   return model::without_value(run_program(context, command));
 }
 

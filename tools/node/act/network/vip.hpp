@@ -6,7 +6,7 @@
 
 namespace pgmahout::act {
 
-/// The device that would get the address, by its present name.
+/// The device that would get the address, as sudoers names it.
 [[nodiscard]] std::string vip_device(const Context& context);
 
 /// Whether this node has the virtual IP.

@@ -56,7 +56,7 @@ bool lists(const std::string& listed, const Words& command) {
 // Whether another node may order this sudo command. The other commands serve only this node.
 bool is_ordered(const Context& context, const Words& command) {
   const auto& layout = context.layout;
-  return command.front() == layout.ip_command ||
+  return std::ranges::count(command, layout.ip_command) > 0 ||
          command == Words{layout.systemctl_command, "start", layout.postgresql_service} ||
          command == Words{layout.systemctl_command, "stop", layout.postgresql_service};
 }
