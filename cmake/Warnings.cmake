@@ -5,6 +5,10 @@ target_compile_options(pgmahout_options INTERFACE
   -Wall -Wextra -Wconversion -Wshadow -Wpedantic -Wno-missing-field-initializers)
 # Keep the checkout's path out of the objects, so that the same code gives the same object.
 target_compile_options(pgmahout_options INTERFACE -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
+# The tests run on x86, where char is signed. On ARM it would not be.
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64")
+  target_compile_options(pgmahout_options INTERFACE -fsigned-char -Wno-psabi)
+endif()
 if(PGMAHOUT_WERROR)
   target_compile_options(pgmahout_options INTERFACE -Werror)
 endif()

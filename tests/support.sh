@@ -92,12 +92,13 @@ build_tests() {
   (cd "$root" && cmake --preset release -DPGMAHOUT_TESTS_BY_NAME=ON >/dev/null) && build release "$@"
 }
 
-# The .deb that the playbooks install on the nodes.
+# build_package [PRESET]: the .deb that the playbooks install on the nodes.
 build_package() {
-  build release || return 1
+  local preset=${1-release}
+  build "$preset" || return 1
   say "build: package"
-  rm -f "$root"/build/release/*.deb # of another version
-  (cd "$root/build/release" && cpack -G DEB) >"$root/build/package.log" 2>&1 || {
+  rm -f "$root/build/$preset"/*.deb # of another version
+  (cd "$root/build/$preset" && cpack -G DEB) >"$root/build/package.log" 2>&1 || {
     tail -n 20 "$root/build/package.log" >&2
     return 1
   }

@@ -11,7 +11,6 @@
   failed_when: false # a non-Debian controller cannot read them; the installation then reports problems
   delegate_to: localhost
   become: false
-  run_once: true
   when: __tools_extension == 'deb'
 
 - name: Record the package's dependencies

@@ -11,7 +11,6 @@
   failed_when: false # a non-Debian controller cannot read it
   delegate_to: localhost
   become: false
-  run_once: true
   when: __tools_extension == 'deb'
 
 # The version does not distinguish builds, so the marker records the installed file's checksum. A package that was

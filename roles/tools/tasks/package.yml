@@ -13,6 +13,7 @@
   become: false
   run_once: true
 
+# For each node, because one of another architecture has a package of its own.
 - name: Read the package's checksum
   ansible.builtin.stat:
     path: "{{ __tools_file }}"
@@ -22,4 +23,3 @@
   register: __tools_stat
   delegate_to: localhost
   become: false
-  run_once: true

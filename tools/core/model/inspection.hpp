@@ -144,6 +144,7 @@ using Equipment = std::map<std::string, std::vector<std::string>>;
 struct NodeInspection {
   NodeReport report;
   Facts facts;
+  std::string architecture;                   ///< "x86_64"; empty from an older agent
   std::vector<std::string> addresses;         ///< every IP address that the node holds now
   std::string pgpool_node_id;                 ///< content of that file; empty: no such file
   std::map<std::string, std::string> kernel;  ///< sysctl's name: the kernel's value now

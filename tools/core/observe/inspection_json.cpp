@@ -54,6 +54,7 @@ void each_later_inspected_part(Inspection& node, const Visit& visit) {
   visit("equipment", node.equipment);
   visit("packages", node.packages);
   visit("replaced", node.replaced);
+  visit("architecture", node.architecture);
 }
 
 // Gives read_part() a type for the answer of "inspect".

@@ -1,5 +1,7 @@
 #include "node/observe/inspect.hpp"
 
+#include <sys/utsname.h>
+
 #include <future>
 
 #include "model/stack.hpp"
@@ -18,6 +20,7 @@ std::string first_line(const std::string& path) {
 void add_machine(const InspectRequest& request, model::NodeInspection& node) {
   const model::Layout layout = layout_for(request);
   node.facts = inspect_facts(request.address);
+  if (utsname names{}; uname(&names) == 0) node.architecture = std::data(names.machine);
   node.addresses = inspect_addresses();
   node.pgpool_node_id = first_line(layout.pgpool_conf + "/pgpool_node_id");
   node.guard_timers = inspect_guard_timers(layout);

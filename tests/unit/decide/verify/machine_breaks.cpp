@@ -98,6 +98,12 @@ std::vector<Break> node_breaks() {
       {"another build",
        [](World& w) { w.node(2).files[3].sha256 = "ff"; },
        {"node.executables fail"}},
+      {"the build for another architecture",
+       [](World& w) {
+         w.node(2).architecture = "aarch64";
+         w.node(2).files[3].sha256 = "ff";
+       },
+       {}},
       {"a missing executable",
        [](World& w) { w.node(0).files.erase(w.node(0).files.begin() + 3); },
        {"node.executables fail"}},

@@ -42,7 +42,7 @@ TEST_CASE("each broken thing is seen by its check and by no other") {
     one.act(world);
     std::vector<std::string> seen = test::not_ok(world);
     // A node that did not answer is "no answer" for all the others; its own test says so.
-    if (one.seen.front() == "node.answers fail") seen.resize(1);
+    if (!one.seen.empty() && one.seen.front() == "node.answers fail") seen.resize(1);
     CHECK(seen == one.seen);
   }
 }

@@ -105,9 +105,10 @@ Outcome judge_fences(const Situation& situation) {
   });
 }
 
-// Each family of distributions has its own build.
+// Each architecture and each family of distributions has its own build.
 std::string family_of(const Answered& answered) {
-  return answered.state.facts.os_family == model::OsFamily::debian ? "debian " : "el ";
+  const bool is_debian = answered.state.facts.os_family == model::OsFamily::debian;
+  return (is_debian ? "debian " : "el ") + answered.state.architecture + " ";
 }
 
 // The first hash seen for each of our executables, by family and path. One package serves all
