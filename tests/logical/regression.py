@@ -23,7 +23,7 @@ def sources(major):
             scratch = Path(name)
             (scratch / "lists/partial").mkdir(parents=True)
             (scratch / "sources.list").write_text("".join(
-                f"deb-src [signed-by={images.KEYRING}] {uri} {suite} main\n" for uri, suite, _ in images.sources(CHOSEN)), "utf-8")
+                f"deb-src [signed-by={images.keyring(CHOSEN)}] {uri} {suite} main\n" for uri, suite, _ in images.sources(CHOSEN)), "utf-8")
             apt = (f"apt-get -q -o Dir::Etc::sourcelist={name}/sources.list -o Dir::Etc::sourceparts=- -o Dir::State::lists={name}/lists"
                    f" -o Dir::Cache={name} -o APT::Sandbox::User=root")
             must("sh", "-ec", f"cd {name}; {apt} update; {apt} source --download-only postgresql-{major};"

@@ -11,6 +11,7 @@ from datacenter import Datacenter
 from guests import Servers
 from stand_in import SECRET, TOKEN, StandIn, new_certificate
 
+pytest.register_assert_rewrite("owner")
 ROOT = Path(__file__).resolve().parents[2]
 SECRETS = ("postgres_password", "replication_password", "pgpool_password", "watchdog_key", "password_key")
 NETWORKS = itertools.count()
@@ -24,6 +25,7 @@ class User:
         self.net = f"10.{os.environ.get('PYTEST_XDIST_WORKER', 'gw99')[2:]}.{next(NETWORKS)}"
         self.known_hosts = home / "known hosts"
         self.process = None
+        self.patience = 120  # seconds for a command
         self.hosts = {f"postgres{n}": {"ansible_host": f"{self.net}.18{n}"} for n in (1, 2, 3)}
         self.settings = {f"pgmahout_{name}": f"Of{number}the{number}tests" for number, name in enumerate(SECRETS)} | {
             "ansible_user": "debian", "ansible_ssh_private_key_file": str(home / "key"), "pgmahout_cluster_name": "shop",
@@ -39,7 +41,7 @@ class User:
         """Returns all that it said."""
         variables = dict(os.environ, HOME=str(self.home), XDG_STATE_HOME=str(self.home / "state"), LC_ALL="C.UTF-8",
                          https_proxy="http://127.0.0.1:1")
-        with subprocess.Popen(["timeout", "--foreground", "120", *map(str, words)], cwd=ROOT, env=variables, text=True,
+        with subprocess.Popen(["timeout", "--foreground", str(self.patience), *map(str, words)], cwd=ROOT, env=variables, text=True,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               start_new_session=True) as self.process:
             said = self.process.stdout.read()

@@ -1,4 +1,4 @@
-"""What runs when the stand-in starts a VM. Like cloud-init, both kinds take user, key and address from its settings."""
+"""What runs when the stand-in starts a VM. Each kind takes user, key and address from its settings."""
 import base64
 import os
 import shutil
@@ -6,7 +6,9 @@ import signal
 import subprocess
 from urllib.parse import unquote
 
+import seed
 from api_schema import fields
+from lablib.lab import Lab
 
 BOOT = """mount -t overlay -o lowerdir=/etc,upperdir=etc,workdir=work overlay /etc
 mount -t tmpfs tmpfs /run; mkdir /run/sshd
@@ -105,3 +107,21 @@ class LabHosts:
     def destroy(self, vmid):
         self.stop(vmid)
         del self.names[vmid]
+
+
+class CloudHosts(LabHosts):
+    """Each VM is a host of the lab's cloud image, which knows only what its seed says."""
+
+    def __init__(self, cluster, after_first_boot):
+        super().__init__(cluster)
+        self.after_first_boot = after_first_boot
+
+    def start(self, vmid, config):
+        check_it_can_boot(config)
+        name, first = config["name"], vmid not in self.names
+        self.names[vmid] = name
+        seed.write(Lab(self.cluster.name).seed(self.cluster.node(name)), config)
+        self.cluster.lab("renew" if first else "boot", name)
+        if first:
+            self.after_first_boot(name)
+        self.cluster.on(name, "sh", "-ec", SHOW_SERIAL, serial_in(config))

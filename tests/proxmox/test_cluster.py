@@ -1,10 +1,7 @@
 """From no machines to a verified cluster. The stand-in for Proxmox starts hosts of the lab as its VMs."""
-import ctypes
-import json
 import os
 import re
 import shutil
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from datacenter import Datacenter
@@ -12,50 +9,8 @@ from failoverlib import kinds
 from failoverlib.cluster import ROOT, run
 from guests import LabHosts
 from lablib.lab import Lab
-from stand_in import SECRET, TOKEN, StandIn, new_certificate
-
-PGMAHOUT = ROOT / "build/release/tools/pgmahout"
-CLONE_NEWNET = 0x40000000
-
-
-class Owner:
-    """Has a Proxmox, but no VM, no SSH key and no known host."""
-
-    def __init__(self, cluster, home, proxmox):
-        self.cluster, self.home, self.proxmox = cluster, home, proxmox
-        self.mine = home / "mine"
-
-    def type(self, *words):
-        done = run(*self.cluster.argv("run", "--", "env", "-i", f"HOME={self.home}", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin",
-                                      f"ANSIBLE_VAULT_PASSWORD_FILE={self.mine}/.vault-password", *words, "-i", self.mine),
-                   seconds=1800)
-        print("$", *words, f"\n{done.stdout}", flush=True)
-        assert done.returncode == 0, done.stdout[-3000:]
-        assert SECRET not in done.stdout and "[WARNING]" not in done.stdout
-        return done.stdout
-
-    def configure(self, **more):
-        """ssh finds the home directory by the user, not by $HOME."""
-        (self.mine / "group_vars/postgres/zz.yml").write_text(json.dumps({
-            "ansible_ssh_private_key_file": f"{self.home}/key", "pgmahout_known_hosts_file": f"{self.home}/known_hosts",
-            "ansible_ssh_common_args": f"-o UserKnownHostsFile={self.home}/known_hosts", **more}), "utf-8")
-
-    def has_vms(self, *hosts):
-        assert [vm.node for _, vm in sorted(self.proxmox.datacenter.vms.items())] == list(hosts)
-        self.type(PGMAHOUT, "verify", "--settle", "120", "--deadline", "150")
-        for name in self.proxmox.datacenter.guests.names.values():
-            search = f"grep -rlF {SECRET} /etc /home /var/log /var/lib/pgmahout; echo $?"
-            assert self.cluster.on(name, "sh", "-c", search) == "1"
-
-
-def listening_in(network, datacenter, certificate):
-    """Only the thread that makes the socket enters the lab's network."""
-    def listen():
-        with network.open("rb") as file:
-            assert ctypes.CDLL(None).setns(file.fileno(), CLONE_NEWNET) == 0
-        return StandIn(datacenter, certificate)
-    with ThreadPoolExecutor(1) as thread:
-        return thread.submit(listen).result()
+from owner import PGMAHOUT, Owner, listening_in
+from stand_in import TOKEN, new_certificate
 
 
 @pytest.fixture
@@ -70,14 +25,8 @@ def owner(here, request):
 
 @pytest.mark.parametrize("owner", ["debian12"], indirect=True)
 def test_init_and_bootstrap_then_a_lost_vm_is_replaced_and_one_added(owner):
-    token, proxmox = owner.home / "token", owner.proxmox
-    token.touch(0o600)
-    token.write_text(TOKEN, "ascii")
-    nodes = ",".join(f"{node.name}={node.address}" for node in owner.cluster.nodes[:3])
-    made = run(PGMAHOUT, "init", owner.mine, "--nodes", nodes, "--vip", owner.cluster.vip, "--system", "debian12", "--proxmox",
-               "--proxmox-url", proxmox.url, "--proxmox-fingerprint", proxmox.certificates[0].fingerprint,
-               "--proxmox-token-file", token)
-    assert made.returncode == 0, made.stdout
+    proxmox = owner.proxmox
+    owner.inits("debian12")
     owner.configure()
     (owner.mine / "group_vars/postgres/monitoring.yml").unlink()  # two processors cannot carry four of each
     owner.type(PGMAHOUT, "bootstrap", "--yes")

@@ -125,6 +125,8 @@ def _personalise(lab: Lab, host: Host) -> None:
     # With an empty machine-id systemd takes the first-boot presets and enables every unit,
     # also those of packages that are installed but switched off.
     _write(top / "etc/machine-id", uuid.uuid4().hex + "\n", 0o444)
+    if lab.seed(host).exists():
+        return
     _write(top / "etc/hostname", host.name + "\n", 0o644)
     short = host.name.partition(".")[0]
     own = host.name if short == host.name else f"{host.name} {short}"

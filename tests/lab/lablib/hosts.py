@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 
-from lablib import cgroups, disk, network
+from lablib import cgroups, cloud_image, disk, network
 from lablib.errors import LabError
 from lablib.images import Images
 from lablib.inventory import Host
@@ -79,6 +79,8 @@ def _spawn(lab: Lab, host: Host, images: Images) -> None:
             f"--bind-ro={images.packages}:/srv/packages", "--resolv-conf=off", "--timezone=off",
             f"--bind={disk.shared(lab)}:/srv/shared",
             "--link-journal=no", "--capability=CAP_NET_ADMIN", "--console=read-only", "--boot"]
+    if lab.seed(host).exists():
+        argv.append(f"--bind-ro={lab.seed(host)}:{cloud_image.SEED}")
     # A pure cgroup v2 tree inside, whatever the machine has; net.* sysctls can be set inside.
     env = {"PATH": _PATH, "UNIFIED_CGROUP_HIERARCHY": "1",
            "SYSTEMD_NSPAWN_API_VFS_WRITABLE": "network"}

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from lablib import cgroups
+from lablib import cgroups, cloud_image
 from lablib.errors import LabError
 from lablib.lab import lock
 from lablib.mounts import unmount_below
@@ -25,9 +25,9 @@ from lablib.systems import SYSTEMS
 
 # For a machine whose own sources are another distribution's.
 DEBIAN_MIRROR = "http://deb.debian.org/debian"
+UBUNTU_MIRROR = "http://archive.ubuntu.com/ubuntu"
 CACHE_ROOT = Path(os.environ.get("PGMAHOUT_LAB_CACHE", "/var/cache/pgmahout-lab"))
 PASSWORD = "lab"
-KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 # Rises when the recipe below changes, so that older caches are not taken for current ones.
 RECIPE = 1
 BASE_PACKAGES = ("systemd", "systemd-sysv", "dbus", "libpam-systemd", "openssh-server", "python3",
@@ -37,6 +37,8 @@ DOWNLOAD = ("install", "--yes", "--download-only", "--no-install-recommends", "-
 FULL_UPGRADE = ("dist-upgrade", "--yes", "--download-only", "--no-install-recommends")
 CACHE_GROUP = "pgmahout:cache/build"
 FREE_BYTES_COLD = 3 << 30
+_INSTALL = """mount -t proc proc /proc; apt-get -q update
+DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy install --no-install-recommends "$@"; rm -r /var/lib/apt/lists/*"""
 _LIST = Path(__file__).resolve().parent.parent / "packages.txt"
 
 
@@ -50,6 +52,8 @@ class Images:
 
 def ready(system: str) -> Images:
     """Return base image and package repository of a system, building what is missing."""
+    if SYSTEMS[system].is_cloud:
+        return _ready_for_cloud(system)
     base, packages = _paths(system)
     if base.is_dir() and packages.is_dir():
         progress(f"base image and packages {system}: cached")
@@ -62,6 +66,42 @@ def ready(system: str) -> Images:
             _build(packages, f"packages {system}",
                    lambda path: _build_packages(system, base, path))
     return Images(base, packages)
+
+
+def _ready_for_cloud(system: str) -> Images:
+    plain = ready(SYSTEMS[system].base)
+    recipe = Path(cloud_image.__file__).read_text(encoding="utf-8")
+    return Images(derived(system, plain.base, "cloud", cloud_image.PACKAGES, cloud_image.finish, recipe), plain.packages)
+
+
+def derived(system: str, base: Path, name: str, packages: Sequence[str], finish: Callable[[Path], None], recipe: str) -> Path:
+    """A copy of an image with further packages. `finish` completes it; a change of the text `recipe` builds it anew."""
+    def fill(path: Path) -> None:
+        run(["cp", "-aT", base, path])
+        run(["mount", "--bind", fetched(system, base, packages), path / "srv/packages"])
+        policy = path / "usr/sbin/policy-rc.d"
+        policy.write_text("#!/bin/sh\nexit 101\n", encoding="ascii")
+        policy.chmod(0o755)
+        run(["unshare", "--mount", "--pid", "--fork", "chroot", path, "sh", "-ec", _INSTALL, "install",
+             *(each.partition("/")[0] for each in packages)])
+        policy.unlink()
+        unmount_below(path)
+        finish(path)
+
+    image = CACHE_ROOT / f"{name}-{_digest(base.name, recipe, *packages)}"
+    if not image.is_dir():
+        with lock("cache", wait=1800):
+            clean_partial()
+            with cgroups.working_in(CACHE_GROUP):
+                _build(image, f"{name} image", fill)
+    return image
+
+
+def fetched(system: str, base: Path, packages: Sequence[str]) -> Path:
+    """A repository with these packages, and with what they need on that image."""
+    path = CACHE_ROOT / f"fetched-{_digest(system, base.name, *packages)}"
+    _build(path, f"packages for {base.name}", lambda partial: _fetch(system, base, partial, (*DOWNLOAD, *packages)))
+    return path
 
 
 def clean_partial() -> None:
@@ -121,6 +161,8 @@ def _build(path: Path, what: str, fill: Callable[[Path], None]) -> None:
 
 def sources(system: str) -> list[tuple[str, str, str]]:
     """(URI, suite, components) of a system, from what this machine's apt is set up to use."""
+    if SYSTEMS[system].is_ubuntu:
+        return [(UBUNTU_MIRROR, SYSTEMS[system].suites[0] + part, "main universe") for part in ("", "-updates")]
     machine = platform.freedesktop_os_release()
     if machine["ID"] != "debian":
         return [(DEBIAN_MIRROR, suite, "main") for suite in SYSTEMS[system].suites]
@@ -137,6 +179,10 @@ def sources(system: str) -> list[tuple[str, str, str]]:
     if not any(suite in SYSTEMS[system].suites for _, suite in rows):
         raise LabError(f"this machine's apt has no source for {ours}: see /etc/apt/sources.list.d")
     return [(uri, suite, " ".join(parts)) for (uri, suite), parts in rows.items()]
+
+
+def keyring(system: str) -> str:
+    return f"/usr/share/keyrings/{'ubuntu' if SYSTEMS[system].is_ubuntu else 'debian'}-archive-keyring.gpg"
 
 
 def _plain_uri(uri: str) -> str:
@@ -163,8 +209,9 @@ def _build_base(system: str, path: Path) -> None:
     log.unlink(missing_ok=True)
     try:
         # One script serves all releases, also those that are newer than this debootstrap.
-        run_logged(["debootstrap", "--variant=minbase", f"--keyring={KEYRING}",
-                    f"--include={','.join(BASE_PACKAGES)}", suite, path, uri, "sid"], log, _proxy_env())
+        run_logged(["debootstrap", "--variant=minbase", f"--keyring={keyring(system)}",
+                    f"--include={','.join(BASE_PACKAGES)}", suite, path, uri,
+                    "gutsy" if SYSTEMS[system].is_ubuntu else "sid"], log, _proxy_env())
     except LabError as error:
         raise LabError(f"cannot make the base image of {system} from this machine's package "
                        f"source: {error}") from error
@@ -177,6 +224,7 @@ def _make_bare(root: Path) -> None:
     for old in root.glob("etc/ssh/ssh_host_*"):
         old.unlink()
     (root / "etc/machine-id").write_text("", encoding="ascii")
+    (root / "etc/resolv.conf").unlink(missing_ok=True)
     (root / "etc/resolv.conf").write_text("", encoding="ascii")
     shutil.rmtree(root / "var/cache/apt/archives")
     (root / "var/cache/apt/archives/partial").mkdir(parents=True)
@@ -232,7 +280,7 @@ def _apt_options(system: str, base: Path, work: Path) -> list[str]:
     # so exactly the packages come that such a host lacks.
     for name in ("lists/partial", "archives/partial"):
         (work / name).mkdir(parents=True)
-    lines = [f"deb [signed-by={KEYRING}] {uri} {suite} {parts}\n"
+    lines = [f"deb [signed-by={keyring(system)}] {uri} {suite} {parts}\n"
              for uri, suite, parts in sources(system)]
     (work / "sources.list").write_text("".join(lines), encoding="utf-8")
     options = {"Dir::State::status": base / "var/lib/dpkg/status",

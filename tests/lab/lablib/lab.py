@@ -69,6 +69,10 @@ class Lab:
         """The network namespace of a host."""
         return NETNS_ROOT / f"{self.prefix}:host:{host.name}"
 
+    def seed(self, host: Host) -> Path:
+        """The directory with cloud-init's files for a host of a cloud image. Whoever makes the host writes them."""
+        return self.root / "seeds" / host.name
+
     def dir(self, host: Host) -> Path:
         """The directory with a host's disk, mount points and console log."""
         return self.root / "hosts" / host.name

@@ -13,6 +13,7 @@ from lablib.errors import LabError
 from lablib.inventory import Host, Plan, read_plan
 from lablib.lab import Lab, State, existing, load, lock, need, store
 from lablib.shell import progress, run
+from lablib.systems import SYSTEMS
 
 
 @contextmanager
@@ -63,6 +64,8 @@ def _finish_hosts(lab: Lab, state: State, made: images.Images) -> None:
     for host in state.plan.hosts:
         if host not in off and not cgroups.frozen(hosts.group(lab, host)):
             hosts.wait_ready(lab, host)
+    if SYSTEMS[state.os].is_cloud:
+        off = [host for host in off if lab.seed(host).exists()]
     hosts.power_on_all(lab, state, off, made)
     _pin_host_keys(lab, state.plan)
 

@@ -7,11 +7,12 @@ the LAN namespace; while netem is on, a relay stands between pN and nN, which th
 from __future__ import annotations
 
 import hashlib
+import re
 import subprocess
 import sys
 from pathlib import Path
 
-from lablib import cgroups
+from lablib import cgroups, cloud_image
 from lablib.errors import LabError
 from lablib.inventory import Host, Plan
 from lablib.lab import NETNS_ROOT, Lab, State
@@ -75,13 +76,16 @@ def all_netns(lab: Lab) -> list[Path]:
 
 
 def plug_in(lab: Lab, plan: Plan, host: Host) -> None:
-    """Give a host that is off a fresh namespace with eth0 on the LAN."""
+    """Give a host that is off a fresh namespace with eth0 on the LAN. A host with a seed configures its device itself."""
     unplug(lab, host)
     netns, port = lab.netns(host), f"p{host.index}"
     _add_netns(netns)
-    _ip(lab.lan, "link", "add", "name", port, "type", "veth", "peer", "name", "eth0",
+    has_seed = lab.seed(host).exists()
+    _ip(lab.lan, "link", "add", "name", port, "type", "veth", "peer", "name", cloud_image.DEVICE if has_seed else "eth0",
         "address", _mac(lab, host), "netns", netns.name)
     _enslave(lab, plan, host, port)
+    if has_seed:
+        return
     _set_address(netns, "eth0", plan, host.address)
     _ip(netns, "link", "set", "dev", "eth0", "up")
     if len(plan.networks) > 1:
@@ -89,6 +93,8 @@ def plug_in(lab: Lab, plan: Plan, host: Host) -> None:
 
 
 def _mac(lab: Lab, host: Host) -> str:
+    if lab.seed(host).exists():
+        return re.findall(r"(?:\w\w:){5}\w\w", (lab.seed(host) / "network-config").read_text(encoding="utf-8"))[0]
     # The same after every boot, as a real card's: peers' ARP caches stay right.
     digest = hashlib.sha256(f"{lab.name} {host.name}".encode()).hexdigest()
     return "02:" + ":".join(digest[place:place + 2] for place in range(0, 10, 2))
