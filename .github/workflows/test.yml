@@ -1,0 +1,66 @@
+---
+# Each step is one of the project's own scripts, which install what they need.
+name: Test
+
+"on":
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: 17 3 * * 1 # pgdg changes without us
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the tests of compatibility build earlier releases
+          persist-credentials: false
+      - run: sudo ./test
+      - if: failure()
+        run: sudo chmod -R a+rX build/test-logs
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs
+          path: build/test-logs
+
+  packages:
+    runs-on: ubuntu-24.04
+    container: debian:12 # its packages suit every newer system
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - run: ./package
+      - run: ./package arm64
+      - run: ./package manual
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: |
+            build/release/*.deb
+            build/arm64/*.deb
+      - uses: actions/upload-artifact@v4
+        with:
+          name: manual
+          path: build/manual
+
+  pgdg:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu24, debian13]
+        stack: [pgpool, patroni]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: sudo tests/platforms/real-pgdg ${{ matrix.system }} ${{ matrix.stack }}
