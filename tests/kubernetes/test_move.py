@@ -52,7 +52,8 @@ def test_site_prepares_the_source(cluster, pods):
     ended = rendered(cluster, pods)
     assert ended.code == REFUSED and "run site.yml" in ended.said, ended.said
     play_site(cluster, "--tags=firewall,tools,postgresql,standbys,guard")
-    assert wait_for(lambda: {cluster.sql(host, "SHOW wal_keep_size") for host in cluster.servers} == {"10GB"}, HANGS)
+    limit = cluster.sql(cluster.primary(), "SHOW max_slot_wal_keep_size")
+    assert wait_for(lambda: {cluster.sql(host, "SHOW wal_keep_size") for host in cluster.servers} == {limit}, HANGS)
     # A former standby has more in its postgresql.auto.conf.
     changed(cluster, "switchover")
 

@@ -17,10 +17,12 @@ class Owner:
         self.cluster, self.home, self.proxmox = cluster, home, proxmox
         self.mine = home / "mine"
 
+    def argv(self, *words):
+        return self.cluster.argv("run", "--", "env", "-i", f"HOME={self.home}", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin",
+                                 f"ANSIBLE_VAULT_PASSWORD_FILE={self.mine}/.vault-password", *words, "-i", self.mine)
+
     def type(self, *words):
-        done = run(*self.cluster.argv("run", "--", "env", "-i", f"HOME={self.home}", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin",
-                                      f"ANSIBLE_VAULT_PASSWORD_FILE={self.mine}/.vault-password", *words, "-i", self.mine),
-                   seconds=1800)
+        done = run(*self.argv(*words), seconds=1800)
         print("$", *words, f"\n{done.stdout}", flush=True)
         assert done.returncode == 0, done.stdout[-3000:]
         assert SECRET not in done.stdout and "[WARNING]" not in done.stdout

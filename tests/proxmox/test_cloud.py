@@ -6,8 +6,8 @@ import time
 import pytest
 import seed
 from datacenter import Datacenter
-from failoverlib import kinds, scenarios, trial, watch
-from failoverlib.cluster import HANGS, LEDGER_PASSWORD, wait_for
+from failoverlib import kinds, trial, watch
+from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
 from guests import CloudHosts
 from lablib import disk, images
 from lablib.cloud_image import DEVICE
@@ -120,24 +120,32 @@ def test_an_unattended_upgrade_on_all_hosts_restarts_networkd_but_not_the_cluste
         assert [version.endswith("+second") for version in versions] == [True, False]
 
 
-def test_a_reboot_renames_the_devices_and_makes_new_instances(owner, cluster):
+def test_a_reboot_makes_new_instances(owner, cluster):
     """Another name server in Proxmox gives a new instance ID. The pinned host keys must outlast that."""
     for vm in owner.proxmox.datacenter.vms.values():
         seed.write(Lab(cluster.name).seed(cluster.node(vm.config["name"])), vm.config | {"nameserver": "10.0.0.2"})
-    cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", OWN_NETWORK))
     owner.type(PGMAHOUT, "reboot", "--yes")
     for host in cluster.names:
         assert len(cluster.on(host, "ls", "/var/lib/cloud/instances").split()) == 2
-        assert cluster.node(host).address in cluster.on(host, "ip", "address", "show", "dev", DEVICE)
 
 
-def test_the_virtual_ip_moves_between_renamed_devices(owner, cluster, tmp_path):
+def test_a_failover_moves_the_virtual_ip_to_a_renamed_device(owner, cluster, tmp_path):
+    """A container keeps its devices through a reboot, so the power is cut."""
     def power_loss(each):
-        scenarios.power_loss(each, each.primary)
+        each.power_off(each.primary)
+        each.wait_for_writes()
+        (holder,) = cluster.holders(each.standbys)
+        assert cluster.vip in cluster.on(holder, "ip", "address", "show", "dev", DEVICE)
+        each.boot(each.primary)
 
     before = cluster.primary()
+    cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", OWN_NETWORK))
+    for host in cluster.others(before):
+        cluster.lab("kill", host)
+        cluster.lab("boot", host)
+        trial.settle(cluster, "")
     cluster.move_address(before)
     assert wait_for(lambda: cluster.holders() == [before], HANGS)
     plays(cluster, power_loss, tmp_path)
     assert cluster.primary() != before
-    owner.type(PGMAHOUT, "status")
+    assert wait_for(lambda: "a failover would work now" in run(*owner.argv(PGMAHOUT, "status")).stdout, HANGS)
