@@ -79,14 +79,17 @@ def netem(lab: Lab, name: str, values: dict[str, float]) -> None:
     _check_netem(values)
     with working(lab):
         state = need(lab)
-        host = state.plan.host(name)
-        if not hosts.is_on(lab, host):
+        host = None if name == CONTROLLER else state.plan.host(name)
+        if host and not hosts.is_on(lab, host):
             raise LabError(f"{name} is off: `lab boot {name}` first")
         state.netem.pop(name, None)
         if any(values.values()):
             state.netem[name] = values
         store(lab, state)
-        network.netem(lab, state, host)
+        if host:
+            network.netem(lab, state, host)
+        else:
+            network.netem_between_networks(lab, state)
 
 
 def _check_netem(values: dict[str, float]) -> None:

@@ -222,6 +222,7 @@ def restore_snapshot(lab: Lab, name: str) -> None:
         state.blocks, state.paused, state.netem = [], [], {}
         store(lab, state)
         network.apply_blocks(lab, state)
+        network.netem_between_networks(lab, state)
         were_on = snapshot.put_back(lab, state, name)
         hosts.power_on_all(lab, state, were_on, images.ready(state.os))
         progress(f"snapshot {name}: restored")

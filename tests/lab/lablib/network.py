@@ -21,6 +21,7 @@ from lablib.shell import run
 BRIDGE = "br0"
 CONTROLLER = "controller"
 EVERYONE = "*"
+_DETOUR = "100"  # a routing table
 _RELAY = Path(__file__).resolve().parent / "relay.py"
 
 
@@ -109,7 +110,7 @@ def _enslave(lab: Lab, plan: Plan, host: Host, port: str) -> None:
 def unplug(lab: Lab, host: Host) -> None:
     """Remove a host's link and namespace; the rest of the LAN sees silence."""
     cut(lab, host)
-    cgroups.kill(cgroups.group(_relay_group(lab, host)))
+    cgroups.kill(cgroups.group(_relay_group(lab, host.name)))
     for device in (f"p{host.index}", f"n{host.index}"):
         run(["ip", "-n", lab.lan.name, "link", "del", device], check=False)
     drop_netns(lab.netns(host))
@@ -163,15 +164,15 @@ def _ports(plan: Plan, name: str) -> str:
     return f'{{ "p{index}", "n{index}" }}'
 
 
-def _relay_group(lab: Lab, host: Host) -> str:
-    return f"{lab.prefix}/relay:{host.name}"
+def _relay_group(lab: Lab, name: str) -> str:
+    return f"{lab.prefix}/relay:{name}"
 
 
 def netem(lab: Lab, state: State, host: Host) -> None:
     """Put a host's link behind a relay with its delay, jitter and loss, or back without one."""
     port, near, far = (f"{letter}{host.index}" for letter in "pnr")
     wanted = state.netem.get(host.name)
-    cgroups.kill(cgroups.group(_relay_group(lab, host)))
+    cgroups.kill(cgroups.group(_relay_group(lab, host.name)))
     run(["ip", "-n", lab.lan.name, "link", "del", near], check=False)
     if not wanted:
         return _enslave(lab, state.plan, host, port)
@@ -179,19 +180,43 @@ def netem(lab: Lab, state: State, host: Host) -> None:
     for device in (port, far):
         _ip(lab.lan, "link", "set", "dev", device, "nomaster", "arp", "off", "addrgenmode",
             "none", "up")
-    _start_relay(lab, host, port, far, wanted)
+    _start_relay(lab, host.name, (port, far), wanted, lab.dir(host) / "relay.log")
     return _enslave(lab, state.plan, host, near)
 
 
-def _start_relay(lab: Lab, host: Host, port: str, far: str, wanted: dict[str, float]) -> None:
-    argv = ["nsenter", f"--net={lab.lan}", sys.executable, str(_RELAY), port, far,
+def netem_between_networks(lab: Lab, state: State) -> None:
+    """What the controller routes takes a detour: out at wan0, through a relay, and in again at wan1."""
+    cgroups.kill(cgroups.group(_relay_group(lab, CONTROLLER)))
+    wanted = state.netem.get(CONTROLLER)
+    if not wanted:
+        run(["ip", "-n", lab.lan.name, "route", "flush", "table", _DETOUR], check=False)
+        return
+    if run(["ip", "-n", lab.lan.name, "link", "show", "wan0"], check=False).returncode != 0:
+        _make_detour(lab, state.plan)
+    _start_relay(lab, CONTROLLER, ("far0", "far1"), wanted, lab.root / "relay.log")
+    _ip(lab.lan, "route", "replace", "default", "dev", "wan0", "table", _DETOUR)
+
+
+def _make_detour(lab: Lab, plan: Plan) -> None:
+    # Without ARP a frame is addressed to the device that sends it, so both ends have one address.
+    for end in "01":
+        _ip(lab.lan, "link", "add", "name", f"wan{end}", "address", "02:00:00:00:00:01", "type", "veth", "peer", "name", f"far{end}")
+        for device in (f"wan{end}", f"far{end}"):
+            _ip(lab.lan, "link", "set", "dev", device, "arp", "off", "addrgenmode", "none", "up")
+    run(["ip", "netns", "exec", lab.lan.name, "sysctl", "-q", "net.ipv4.conf.all.rp_filter=0", "net.ipv4.conf.wan1.rp_filter=0"])
+    for index in range(len(plan.networks)):
+        _ip(lab.lan, "rule", "add", "iif", f"br{index}", "table", _DETOUR)
+
+
+def _start_relay(lab: Lab, name: str, ports: tuple[str, str], wanted: dict[str, float], log_file: Path) -> None:
+    argv = ["nsenter", f"--net={lab.lan}", sys.executable, str(_RELAY), *ports,
             *(str(wanted[key]) for key in ("delay", "jitter", "loss"))]
-    group = cgroups.group(_relay_group(lab, host))
+    group = cgroups.group(_relay_group(lab, name))
     group.mkdir(parents=True, exist_ok=True)
-    with (lab.dir(host) / "relay.log").open("w", encoding="utf-8") as log:
+    with log_file.open("w", encoding="utf-8") as log:
         process = subprocess.Popen(cgroups.joined([group], argv), stdin=subprocess.DEVNULL,
                                    stdout=subprocess.PIPE, stderr=log, start_new_session=True,
                                    text=True, cwd="/")
     assert process.stdout
     if process.stdout.readline().strip() != "ready":
-        raise LabError(f"the relay for {host.name} did not start: see {log.name}")
+        raise LabError(f"the relay for {name} did not start: see {log.name}")
