@@ -34,6 +34,7 @@ nav:
       - upgrading.md
       - operating-system.md
       - major-versions.md
+      - second-site.md
       - kubernetes.md
       - uninstall.md
   - Explanation:

@@ -2,7 +2,7 @@
 # Builds a cluster on bare hosts, or brings a running cluster in line with the inventory:
 #   ansible-playbook -i inventories/lab site.yml [--check --diff] [--tags STAGE]
 # Stages (tags): preflight, system, packages, firewall, ssh, tools, etcd, postgresql, standbys, guard, pgpool,
-# pgbouncer, haproxy, backup, monitoring, verify.
+# pgbouncer, haproxy, backup, monitoring, verify, follow.
 # Once a node holds data, the primary is found by asking the servers, never taken from the inventory.
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: playbooks/facts.yml
@@ -75,6 +75,9 @@
 
 - name: Verify
   ansible.builtin.import_playbook: playbooks/proof.yml
+
+- name: A new second site, or a new node of one
+  ansible.builtin.import_playbook: playbooks/parts/follow.yml
 
 - name: Prometheus on separate hosts
   ansible.builtin.import_playbook: playbooks/watchers.yml

@@ -20,7 +20,9 @@
         firewall_client_tcp_ports: "{{ cluster_state_seen.ports.proxy_tcp }}"
         firewall_client_networks: "{{ cluster_facts_result.msg.cluster.proxy.networks | default([]) }}"
         firewall_replica_port: "{{ cluster_facts_result.msg.cluster.postgresql.port }}"
-        firewall_replica_networks: "{{ cluster_facts_result.msg.cluster.kubernetes_networks | default([]) }}"
+        firewall_replica_networks: >-
+          {{ cluster_facts_result.msg.cluster.kubernetes_networks | default([])
+          + cluster_facts_result.msg.cluster.other_site.addresses | default([]) }}
         firewall_nodes: "{{ cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list }}"
         firewall_ssh_port: >-
           {{ cluster_facts_result.msg.cluster.nodes | selectattr('name', 'equalto', inventory_hostname)

@@ -10,6 +10,7 @@
     - role: passwords
       when:
         - cluster_state_exists
+        - not cluster_state_follows
         - cluster_state_adopted | default('') | length == 0
         # If no server runs, the password files are copied with the other files.
         - cluster_state_probe.server.in_recovery is defined

@@ -14,6 +14,7 @@
         pgpool_address: "{{ cluster_facts_result.msg.hosts[inventory_hostname].node.address }}"
         pgpool_backends: "{{ cluster_facts_backends }}"
         pgpool_anew: "{{ pgmahout_pgpool_anew | default(false) | bool }}"
+        pgpool_serves: "{{ not cluster_state_follows | default(false) }}"
         pgpool_files_known: "{{ cluster_state_files_known }}"
         pgpool_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"
         pgpool_units: "{{ cluster_state_probe.units }}"

@@ -37,7 +37,8 @@
         postgresql_cluster_exists: "{{ cluster_state_exists }}"
         postgresql_data: "{{ cluster_state_probe.data }}"
         postgresql_left_alone: "{{ cluster_state_probe.left_alone | default([]) }}"
-        postgresql_server: "{{ cluster_state_probe.server }}"
+        # While the other site leads, another unit runs the server, and pgmahout-heal reloads it.
+        postgresql_server: "{{ {} if cluster_state_follows else cluster_state_probe.server }}"
         postgresql_pauses: >-
           {{ groups['postgres'] | map('extract', hostvars, ['cluster_state_probe', 'paused']) | reject('equalto', '')
           | list }}

@@ -8,6 +8,7 @@
   tags: [verify]
   roles:
     - role: verify
+      when: not cluster_state_follows | default(false) or pgmahout_prove_in_check_mode | default(false)
       vars:
         verify_command: "{{ cluster_facts_binary }}"
         verify_in_check_mode: "{{ pgmahout_prove_in_check_mode | default(false) | bool }}"

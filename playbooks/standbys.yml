@@ -7,7 +7,7 @@
   tags: [standbys]
   roles:
     - role: standbys
-      when: cluster_facts_node.has_server
+      when: cluster_facts_node.has_server and not cluster_state_follows
       vars:
         standbys_command: "{{ cluster_facts_binary }}"
         standbys_facts: "{{ cluster_facts_machines }}"

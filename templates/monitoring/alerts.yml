@@ -7,7 +7,10 @@ groups:
     rules:
       # Clients cannot write, or may lose what they wrote.
       - alert: NoPrimary
-        expr: sum by (cluster) (pgmahout_node_primary) == 0
+        expr: >-
+          sum by (cluster) (pgmahout_node_primary) == 0
+          unless max by (cluster) (pgmahout_site_follows) == 1
+          or max by (cluster) (pgmahout_finding{id="site.no_leader"}) * 0
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -27,7 +30,9 @@ groups:
           next: pgmahout status names the port and the reason
           runbook_url: "{{ $externalURL }}user/#clientscannotwrite"
       - alert: TwoPrimaries
-        expr: sum by (cluster) (pgmahout_node_primary) > 1
+        expr: >-
+          sum by (cluster) (pgmahout_node_primary) > 1
+          or max by (cluster) (pgmahout_finding{id="site.two_writers"}) * 2
         for: 10s
         labels: {severity: critical}
         annotations:
@@ -145,6 +150,18 @@ groups:
           summary: "{{ $labels.node }}: it is {{ $value | humanize1024 }}B behind the primary"
           next: pgmahout diagnose {{ $labels.node }}
           runbook_url: "{{ $externalURL }}user/#behind"
+      # The value is that of the best node, and each site measures it by itself.
+      - alert: SiteBehind
+        expr: min by (cluster) (pgmahout_site_behind_seconds) > 60
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: the following site is {{ $value | humanizeDuration }} and
+            {{ with printf "min(pgmahout_site_behind_bytes{cluster='%s'})" $labels.cluster | query -}}
+            {{ . | first | value | humanize1024 }}B{{ end }} behind
+          next: pgmahout status, on both sites
+          runbook_url: "{{ $externalURL }}user/#sitebehind"
       - alert: SlotAtRisk
         expr: >-
           pgmahout_slot_retained_bytes / on (cluster, node) group_left () pgmahout_slot_limit_bytes > 0.8
@@ -241,7 +258,7 @@ groups:
           or pgmahout_finding{severity=~"warning|critical", id=~"(node[.]versions|slot[.]missing|synchronous[.]off)"}
           or pgmahout_finding{severity=~"warning|critical", id=~"standby[.](replay_paused|delayed)|vip[.]elsewhere"}
           or pgmahout_finding{severity=~"warning|critical", id=~"watchdog[.]two_leaders|server[.]locked"}
-          or pgmahout_finding{id=~"data[.]damaged|node[.]stuck"}
+          or pgmahout_finding{id=~"data[.]damaged|node[.]stuck|site[.]not_following"}
         for: 5m
         labels: {severity: warning}
         annotations:

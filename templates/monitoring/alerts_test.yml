@@ -380,6 +380,63 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
         exp_samples: []
+  - name: the other site leads
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s70, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67,
+      &s93 {series: "pgmahout_site_follows{cluster='db',node='n1'}", values: 1x1000},
+      &s94 {series: "pgmahout_site_behind_seconds{cluster='db',node='n1'}", values: 1x1000},
+      &s95 {series: "pgmahout_site_behind_bytes{cluster='db',node='n1'}", values: 4096x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 70s
+        exp_samples: []
+  - name: the following site is far behind
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s70, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67, *s93, *s95,
+      &s96 {series: "pgmahout_site_behind_seconds{cluster='db',node='n1'}", values: 90x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 70s
+        exp_samples:
+          - {labels: "{alertname='SiteBehind'}", value: 0}
+  - name: no site leads
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s70, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67, *s93, *s94, *s95,
+      &s97 {series: "pgmahout_finding{cluster='db',node='n0',id='site.no_leader',severity='warning'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 40s
+        exp_samples:
+          - {labels: "{alertname='NoPrimary'}", value: 0}
+  - name: both sites accept writes
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67,
+      &s98 {series: "pgmahout_finding{cluster='db',node='n0',id='site.two_writers',severity='warning'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+        eval_time: 20s
+        exp_samples:
+          - {labels: "{alertname='TwoPrimaries'}", value: 0}
   - name: a slot keeps nearly all that it may
     interval: 5s
     input_series: [
@@ -388,7 +445,7 @@ tests:
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s93 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 900x1000}]
+      &s99 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 900x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -402,7 +459,7 @@ tests:
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s94 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 1x1000}]
+      &s100 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -416,7 +473,7 @@ tests:
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s95 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 0x1000}]
+      &s101 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -430,7 +487,7 @@ tests:
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s96 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0x1000}]
+      &s102 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 130s
@@ -455,7 +512,7 @@ tests:
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s97 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 95x1000}]
+      &s103 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 95x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -469,7 +526,7 @@ tests:
       *s32, *s33, *s34, *s35, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s98 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 0x1000}]
+      &s104 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -483,7 +540,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s99 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 20x1000}]
+      &s105 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 20x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 70s
@@ -494,7 +551,7 @@ tests:
     input_series: [
       *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
-      *s32, *s33, *s34, *s35, *s36, *s99, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s32, *s33, *s34, *s35, *s36, *s105, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67]
     promql_expr_test:
@@ -509,7 +566,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s100 {series: "pgmahout_finding{cluster='db',node='n0',id='entrance.stuck',severity='warning'}", values: 1x1000}]
+      &s106 {series: "pgmahout_finding{cluster='db',node='n0',id='entrance.stuck',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 40s
@@ -523,7 +580,7 @@ tests:
       *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48,
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67,
-      &s101 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 600000000.0x1000}]
+      &s107 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 600000000.0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 610s
@@ -537,9 +594,9 @@ tests:
       *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49,
       *s50, *s51, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66,
       *s67,
-      &s102 {series: "pgmahout_node_paused{cluster='db',node='n0'}", values: 1x1000},
-      &s103 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 1x1000},
-      &s104 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 1x1000}]
+      &s108 {series: "pgmahout_node_paused{cluster='db',node='n0'}", values: 1x1000},
+      &s109 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 1x1000},
+      &s110 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 3000s
@@ -547,10 +604,10 @@ tests:
   - name: somebody forgot to resume
     interval: 5s
     input_series: [
-      *s0, *s1, *s2, *s3, *s4, *s5, *s102, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
-      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s103, *s31,
+      *s0, *s1, *s2, *s3, *s4, *s5, *s108, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s109, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
-      *s48, *s49, *s50, *s51, *s104, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s48, *s49, *s50, *s51, *s110, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
@@ -565,8 +622,8 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s105 {series: "pgmahout_last_change_timestamp_seconds{cluster='db',node='n0',from='n1',to='n0'}", values: 0x1000},
-      &s106 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 0x1000}]
+      &s111 {series: "pgmahout_last_change_timestamp_seconds{cluster='db',node='n0',from='n1',to='n0'}", values: 0x1000},
+      &s112 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -579,8 +636,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64, *s65, *s66, *s67, *s105,
-      &s107 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 2x1000}]
+      *s64, *s65, *s66, *s67, *s111,
+      &s113 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 2x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -594,8 +651,8 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64, *s65, *s66, *s67, *s105, *s106,
-      &s108 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
+      *s64, *s65, *s66, *s67, *s111, *s112,
+      &s114 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 60s
@@ -609,7 +666,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s109 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
+      &s115 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 15s
@@ -622,7 +679,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
-      *s64, *s65, *s66, *s67, *s109]
+      *s64, *s65, *s66, *s67, *s115]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 5s
@@ -635,7 +692,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s110 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
+      &s116 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -649,7 +706,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s111 {series: "pgmahout_finding{cluster='db',node='n0',id='logical.confirms',severity='warning'}", values: 1x1000}]
+      &s117 {series: "pgmahout_finding{cluster='db',node='n0',id='logical.confirms',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -663,7 +720,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s112 {series: "pgmahout_finding{cluster='db',node='n0',id='upgrade.switching',severity='warning'}", values: 1x1000}]
+      &s118 {series: "pgmahout_finding{cluster='db',node='n0',id='upgrade.switching',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -677,7 +734,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s113 {series: "pgmahout_finding{cluster='db',node='n0',id='patroni.silent',severity='warning'}", values: 1x1000}]
+      &s119 {series: "pgmahout_finding{cluster='db',node='n0',id='patroni.silent',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s
@@ -691,7 +748,7 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s114 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
+      &s120 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
         eval_time: 310s

@@ -106,6 +106,18 @@ def test_options_only(place):
             expect(re.fullmatch("[A-Za-z0-9]{32}", host.get(key, "")), f"{name}.{key} is no secret")
 
 
+def test_a_second_site_shares_the_secrets_and_is_named_by_the_first(place):
+    south = ["--nodes", NODES_TEXT.replace("10.0.0.", "10.0.1."), "--vip", "10.0.1.180", "--follows", "north"]
+    place.init("north", *NEEDED)
+    place.init("south", *south)
+    password = "north/.vault-password"
+    assert place.secrets("south", password) == place.secrets("north", password)
+    assert place.hosts("south", password)[0]["postgres1"]["pgmahout_follows"] == "10.0.0.181, 10.0.0.182, 10.0.0.183"
+    assert place.hosts("north", password)[0]["postgres1"]["pgmahout_followed_by"] == "10.0.1.181, 10.0.1.182, 10.0.1.183"
+    assert "has another site already" in place.init("third", *south, code=REFUSED).stderr
+    assert place.left() == ["north", "south"]
+
+
 def test_suggestions(place):
     """Omitted options get the suggested values."""
     place.init("mine", *NEEDED)

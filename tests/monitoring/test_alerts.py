@@ -112,6 +112,10 @@ CASES = [
                                           ("replication_delay_seconds", "n1"): None}, 310, {"Behind"}),
     ("a standby has much to replay, and does it", {("replication_lag_bytes", "n1"): 5e8,
                                                    ("replication_delay_seconds", "n1"): 2}, 310, set()),
+    ("the other site leads", {"site": 1, ("node_primary", PRIMARY): 0}, 70, set()),
+    ("the following site is far behind", {"site": 90, ("node_primary", PRIMARY): 0}, 70, {"SiteBehind"}),
+    ("no site leads", {"site": 1, ("node_primary", PRIMARY): 0, "finding": "site.no_leader"}, 40, {"NoPrimary"}),
+    ("both sites accept writes", {"finding": "site.two_writers"}, 20, {"TwoPrimaries"}),
     ("a slot keeps nearly all that it may", {("slot", PRIMARY): 900}, 70, {"SlotAtRisk"}),
     ("PostgreSQL cannot archive", {("archive_failing", PRIMARY): 1}, 310, {"ArchiveFailing"}),
     ("a guard does not run", {("node_guarded", "n1"): 0}, 70, {"Unguarded"}),
@@ -149,6 +153,9 @@ def told_in(changes: dict) -> list[dict[str, str]]:
             told[where, PRIMARY] = series("pgmahout_last_change_restore", PRIMARY, always(1), moment=value)
         elif where == "obstacle":
             told[where, "n1"] = series("pgmahout_obstacle", "n1", always(1), id=value, hinders="failover")
+        elif where == "site":
+            for name, shown in (("site_follows", 1), ("site_behind_seconds", value), ("site_behind_bytes", 4096)):
+                told[name, "n1"] = series(f"pgmahout_{name}", "n1", always(shown))
         elif where == "finding":
             told[where, PRIMARY] = series("pgmahout_finding", PRIMARY, always(1), id=value,
                                           severity="warning")

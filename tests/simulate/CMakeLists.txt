@@ -4,6 +4,6 @@ find_package(Boost REQUIRED COMPONENTS context)
 file(GLOB SIMULATE_SOURCES CONFIGURE_DEPENDS *.cpp)
 add_executable(simulate ${SIMULATE_SOURCES})
 set_target_properties(simulate PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
-target_link_libraries(simulate PRIVATE pgmahout_node Boost::context)
+target_link_libraries(simulate PRIVATE pgmahout_node pgmahout_controller Boost::context)
 # Intercept the sync calls: a simulated host keeps only synced data when it loses power.
 target_link_options(simulate PRIVATE -Wl,--wrap=fsync,--wrap=fdatasync)

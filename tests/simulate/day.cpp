@@ -7,6 +7,7 @@
 #include "major_switch.hpp"
 #include "majority.hpp"
 #include "pgpool.hpp"
+#include "site_changes.hpp"
 
 namespace pgmahout::simulate {
 
@@ -200,6 +201,7 @@ Schedule schedule_of(std::uint64_t number) {
 }
 
 Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling) {
+  if (number >= kFirstDayOfSites) return live_sites(number, telling);
   if (number >= kFirstDayOfSwitches) return live_switches(number, telling);
   World world(number, cluster_of(number), manager_of(number), telling);
   world.has_ladders = has_ladders(number);

@@ -176,7 +176,7 @@ std::vector<std::string> impurities(const fs::path& root, const Rooms& rooms) {
 const std::vector<Rooms>& layers_of_act() {
   static const std::vector<Rooms> kLayers{
       {"context", "back_off", "poll_until_stopped", "stopwatch"},
-      {"expiring_notes", "journal", "local_wal", "logical_senders", "long_work", "network",
+      {"expiring_notes", "journal", "local_wal", "outside_senders", "long_work", "network",
        "troubles"},
       {"manager"},
       {"login_keeper", "pooler", "process", "records", "reload", "sorting"},
@@ -188,6 +188,7 @@ const std::vector<Rooms>& layers_of_act() {
       {"backup", "logical", "move", "restart", "switchover", "witness"},
       {"clone", "failover"},
       {"cluster_restore", "prerequisites", "rejoin", "upgrade"},
+      {"sites"},
       {"self_check"},
       {"guard", "ladder"},
       {"patroni", "pgpool"}};
@@ -255,7 +256,7 @@ TEST_CASE("a file includes only core or its own side, and only the rooms before 
 }
 
 TEST_CASE("the parts of node/act include each other in one direction only") {
-  CHECK(upward_includes(tools()) == std::vector<std::string>{});
+  for (const auto& include : upward_includes(tools())) FAIL_CHECK(include);
 }
 
 TEST_CASE("core holds only what both sides need") {

@@ -34,7 +34,7 @@
 - name: Check that the command gave the whole answer
   ansible.builtin.assert:
     that:
-      - cluster_state_seen.narrows is defined
+      - cluster_state_seen.follows is defined
     fail_msg: "Nothing was changed: The pgmahout command is older than the roles. Build or install their version."
     quiet: true
   run_once: true
@@ -47,6 +47,7 @@
     cluster_state_adopted: "{{ cluster_state_seen.adopted }}"
     cluster_state_adopted_standbys: "{{ cluster_state_seen.adopted_standbys }}"
     cluster_state_primary: "{{ cluster_state_seen.primary }}"
+    cluster_state_follows: "{{ cluster_state_seen.follows }}"
     cluster_state_probe: >-
       {{ cluster_state_probe | combine({'data': {'standby': inventory_hostname in cluster_state_seen.standbys}},
       recursive=true) }}

@@ -13,6 +13,10 @@ argument_specs:
         type: dict
         required: true
         description: Paths and service names on this node.
+      pgpool_serves:
+        type: bool
+        default: true
+        description: Wait until every backend is up. A site that follows another has no primary to wait for.
       pgpool_anew:
         type: bool
         default: false

@@ -47,4 +47,4 @@
 
 - name: Wait until Pgpool-II answers and every backend is up
   ansible.builtin.include_tasks: settle.yml
-  when: not ansible_check_mode
+  when: not ansible_check_mode and pgpool_serves

@@ -7,7 +7,7 @@ __uninstall_step: [sh, -c, "{{ lookup('ansible.builtin.file', 'step') }}", step]
 __uninstall_roles: >-
   {{ [__uninstall_host.layout.node_role, 'pgmahout_pooler', 'pgmahout_replicators',
   __uninstall_cluster.postgresql.replication_user, __uninstall_cluster.pgpool.user]
-  + (['streaming_replica'] if __uninstall_cluster.kubernetes_networks is defined else [])
+  + (['streaming_replica'] if __uninstall_cluster.keys() | intersect(['kubernetes_networks', 'other_site']) else [])
   + ([__uninstall_cluster.monitoring.user] if __uninstall_cluster.monitoring is defined else []) }}
 __uninstall_environment:
   note: "{{ __uninstall_note }}"

@@ -110,6 +110,7 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
                                                   {"mark", Caller::node},
                                                   {"marks", Caller::node},
                                                   {"move", Caller::controller},
+                                                  {"site", Caller::controller},
                                                   {"note-mark", Caller::controller},
                                                   {"given-up", Caller::controller},
                                                   {"observe", Caller::node},

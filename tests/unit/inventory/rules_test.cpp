@@ -514,13 +514,25 @@ std::vector<Violation> about_proxmox() {
   };
 }
 
+std::vector<Violation> about_other_site() {
+  return {
+      {"other-site-fits", with("    pgmahout_follows: 10.0.0.182\n"), "is a node of this cluster"},
+      {"other-site-fits",
+       with("    pgmahout_follows: 10.0.1.1\n    pgmahout_followed_by: 10.0.2.1\n"),
+       "only one other site"},
+      {"other-site-fits",
+       with("    pgmahout_followed_by: 10.0.1.1, 10.0.1.2, 10.0.1.3, 10.0.1.4, "
+            "10.0.1.5\n    pgmahout_max_wal_senders: 10\n"),
+       "could take the WAL senders"}};
+}
+
 std::vector<Violation> violations() {
   std::vector<Violation> all;
   for (const auto& part :
        {about_nodes(), about_tags(), about_network(), about_entrance(),
         about_versions_and_capacity(), about_replication(), about_durability(), about_timers(),
         about_paths(), about_names(), about_secrets(), about_access(), about_tls(), about_backups(),
-        about_monitoring(), about_proxmox()})
+        about_monitoring(), about_proxmox(), about_other_site()})
     all.insert(all.end(), part.begin(), part.end());
   return all;
 }

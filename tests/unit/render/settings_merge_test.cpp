@@ -116,9 +116,12 @@ TEST_CASE("pgpool.conf of each branch") {
     cluster.pgpool.version = model::parse_version(version).value();
     return content(cluster, "/pgpool.conf", node);
   };
-  const auto without_priority = [](std::string text) {
-    const auto line = text.find("wd_priority");
-    return text.erase(line, text.find('\n', line) - line);
+  const auto without_own_lines = [](std::string text) {
+    for (const char* own : {"wd_priority", "if_up_cmd", "if_down_cmd", "arping_cmd"}) {
+      const auto line = text.find(own);
+      text.erase(line, text.find('\n', line) - line);
+    }
+    return text;
   };
   SUBCASE("4.1: each node names the others") {
     const auto text = conf("4.1.4", 1);
@@ -135,7 +138,7 @@ TEST_CASE("pgpool.conf of each branch") {
   SUBCASE("4.2 to 4.7: the same nodes for all") {
     for (const char* version : {"4.2", "4.3", "4.4", "4.5", "4.6", "4.7"}) {
       CAPTURE(version);
-      CHECK(without_priority(conf(version, 0)) == without_priority(conf(version, 2)));
+      CHECK(without_own_lines(conf(version, 0)) == without_own_lines(conf(version, 2)));
       CHECK(has(conf(version), "hostname2 = '10.0.0.183'\n"));
       CHECK(has(conf(version), "backend_clustering_mode = streaming_replication\n"));
     }

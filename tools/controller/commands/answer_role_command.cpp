@@ -74,6 +74,7 @@ RoleAnswer answer_state(const RoleJson& given) {
                   {"primaries", plan->writers},
                   {"missing", plan->missing},
                   {"narrows", plan->narrows},
+                  {"follows", plan->follows},
                   {"ports", firewall_json(run)},
                   {"known", deployed_members(given["nodes"], plan->holders)}};
 }

@@ -131,6 +131,14 @@ void carry_out(BootstrapWork& work, const std::filesystem::path& playbook) {
   if (!provide_machines(work)) return;
   if (!trust_hosts(work) || !ensure_ansible_login(work) || !check_machines(work)) return;
   if (!ask_to_begin(work) || !play(work, playbook) || work.options.check) return;
+  // site.yml has verified a second site before it made it follow.
+  if (!check_can_be_verified(work.cluster, work.shell,
+                             {work.clock, std::chrono::seconds(kSettleSeconds), work.stop})) {
+    if (!work.options.json)
+      std::cout << work.cluster.name
+                << " follows the other site; pgmahout status says how far it is behind\n";
+    return;
+  }
   if (!run_verification(work)) return;
   if (work.options.from_backups) work.result.exit_code = restore_lost_cluster(work);
   if (work.result.exit_code == ExitCode::ok && !work.options.json)

@@ -52,6 +52,7 @@ void add_resume(CLI::App& app, Action& action);
 void add_settings(CLI::App& app, Action& action);
 void add_status(CLI::App& app, Action& action);
 void add_move(CLI::App& app, Action& action);
+void add_site(CLI::App& app, Action& action);
 void add_switchover(CLI::App& app, Action& action);
 void add_unfence(CLI::App& app, Action& action);
 void add_update(CLI::App& app, Action& action);

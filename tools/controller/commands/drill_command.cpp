@@ -18,6 +18,7 @@
 #include "ports/clock.hpp"
 #include "ports/postgres/libpq_sql.hpp"
 #include "ports/signal_stop.hpp"
+#include "site_command.hpp"
 
 namespace pgmahout::cli {
 
@@ -30,6 +31,7 @@ using model::ExitCode;
 struct DrillOptions {
   AccessOptions access;
   std::string scenario;
+  OtherSiteOptions other_site;
   int rounds = 1;
   int hold_seconds = 30;
   int patience_seconds = 180;
@@ -57,6 +59,7 @@ std::vector<std::string> scenario_names() {
   std::vector<std::string> names;
   for (const auto& row : agent::break_table()) names.emplace_back(to_string(row.scenario));
   names.erase(std::ranges::unique(names).begin(), names.end());
+  names.emplace_back("site");
   return names;
 }
 
@@ -82,6 +85,12 @@ model::Result<void> check_options(const DrillOptions& options) {
     return wrong("comparing two reports runs no drill", "omit the scenario");
   if (options.access.load.inventory.empty())
     return wrong("a drill must be run from the controller", "name the inventory with -i");
+  const bool is_of_sites = options.scenario == "site";
+  if (is_of_sites == options.other_site.inventory.empty())
+    return wrong("the drill site, and no other, names the other site", "--other-site INVENTORY");
+  if (is_of_sites && (options.rounds > 1 || !options.html.empty() || !options.compare.empty()))
+    return wrong("the drill site plays one round, and writes no report to compare",
+                 "omit --rounds, --html and --compare");
   return {};
 }
 
@@ -236,6 +245,12 @@ ExitCode drill_as_wanted(const DrillOptions& options) {
   if (options.scenario.empty() && options.compare.size() == 2) return compare_files(options);
   if (const auto checked = check_options(options); !checked) return refuse({checked.error()});
   if (const auto checked = check_files(options); !checked) return refuse({checked.error()});
+  if (options.scenario == "site")
+    return drill_sites({.access = options.access,
+                        .dry_run = options.dry_run,
+                        .yes = !options.yes_break.empty(),
+                        .json = options.json},
+                       options.other_site, options.allow_slot_loss, options.yes_break);
   const auto access = Access::open(options.access);
   if (!access) return refuse(access.error());
   return DrillCommand(options, **access).run();
@@ -273,6 +288,7 @@ void add_drill(CLI::App& app, Action& action) {
       ->add_option("--compare", options->compare,
                    "Earlier JSON report to compare with; given twice, only compares the two")
       ->allow_extra_args(false);
+  add_other_site_options(*command, "--other-site", options->other_site);
   add_slot_loss_option(*command, options->allow_slot_loss);
   command->add_flag("--json", options->json, "Print the report as JSON");
   command->add_flag("--dry-run", options->dry_run, "Show the plan without changing anything");

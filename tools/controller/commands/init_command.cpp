@@ -5,6 +5,7 @@
 #include "controller/act/bootstrap/password.hpp"
 #include "controller/act/init/adopt.hpp"
 #include "controller/act/init/complete.hpp"
+#include "controller/act/init/first_site.hpp"
 #include "controller/act/init/make_inventory.hpp"
 #include "controller/act/init/new_hosts.hpp"
 #include "controller/act/init/place.hpp"
@@ -27,6 +28,8 @@ struct InitOptions {
   std::optional<std::filesystem::path> vault_password_file;
   act::AdoptServer adopt;
   std::optional<std::filesystem::path> token_file;
+  std::filesystem::path follows;
+  std::vector<std::string> migrates_from;
   bool json = false;
 };
 
@@ -100,17 +103,26 @@ model::ExitCode print_made(const model::MadeInventory& made, bool json) {
                   .hint = "is its disk full?"}});
 }
 
-// The directory and the vault key are checked before the user is asked anything.
-model::ExitCode init(const InitOptions& options) {
-  const ports::SignalStop stop;
-  const auto target = act::free_directory(options.directory);
-  if (!target) return refuse({target.error()});
-  auto key = act::vault_key(options.vault_password_file);
-  if (!key) return refuse({key.error()});
-  ports::StandardTerminal terminal(stop.token());
+// A second site has the first one's version, and another name, for the sake of its backups.
+inventory::InitInput with_known_answers(const InitOptions& options, const act::FirstSite* first) {
   inventory::InitInput begun = options.input;
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
+  if (first == nullptr) return begun;
+  begun.postgresql_version = std::to_string(first->cluster.postgresql.version.major_number);
+  if (begun.cluster_name.empty()) begun.cluster_name = first->cluster.name + "-second";
+  return begun;
+}
+
+// The directory and the vault key are checked before the user is asked anything.
+model::ExitCode init_beside(const InitOptions& options, const act::FirstSite* first) {
+  const ports::SignalStop stop;
+  const auto target = act::free_directory(options.directory);
+  if (!target) return refuse({target.error()});
+  auto key = first == nullptr ? act::vault_key(options.vault_password_file) : first->key;
+  if (!key) return refuse({key.error()});
+  ports::StandardTerminal terminal(stop.token());
+  const auto begun = with_known_answers(options, first);
   const auto input = act::complete(begun, terminal, [&](const inventory::InitInput& given) {
     return options.adopt.host.empty() && !given.proxmox ? system_of_nodes(given, stop.token()) : "";
   });
@@ -121,13 +133,41 @@ model::ExitCode init(const InitOptions& options) {
   if (!described) return refuse(described.error());
   if (auto added = add_token_and_mark(options, terminal, inventory); !added)
     return refuse({added.error()});
-  const auto made = act::make_inventory({.inventory = std::move(inventory),
-                                         .directory = options.directory,
-                                         .target = *target,
-                                         .key = *std::move(key),
-                                         .stop = stop.token()});
+  inventory.other_site = first == nullptr ? model::OtherSite{options.migrates_from, true, true}
+                                          : act::as_followed(*first);
+  auto made = act::make_inventory(
+      {.inventory = std::move(inventory),
+       .directory = options.directory,
+       .target = *target,
+       .key = *std::move(key),
+       .stop = stop.token(),
+       .shared = first == nullptr ? std::nullopt : std::optional(first->shared)});
   if (!made) return refuse(made.error());
+  if (first != nullptr) {
+    const auto told = act::tell_first_site(*first, made->inventory);
+    if (!told) return refuse({told.error()});
+    made->warnings.push_back(*told);
+  }
   return print_made(*made, options.json);
+}
+
+model::ExitCode init(const InitOptions& options) {
+  if (options.follows.empty()) return init_beside(options, nullptr);
+  const auto first = act::read_first_site(options.follows, options.vault_password_file);
+  return first ? init_beside(options, &*first) : refuse(first.error());
+}
+
+void add_second_site_options(CLI::App& command, InitOptions& options) {
+  command
+      .add_option("--follows", options.follows,
+                  "Inventory of which this becomes a second site; a setting is added there")
+      ->excludes("--adopt", "--pg-version");
+  command
+      .add_option("--migrates-from", options.migrates_from,
+                  "Addresses of the servers of a cluster that another tool runs, such as Patroni")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->excludes("--adopt", "--follows");
 }
 
 void add_package_options(CLI::App& command, inventory::InitInput& input) {
@@ -236,6 +276,7 @@ void add_init(CLI::App& app, Action& action) {
       ->excludes("--adopt");
   add_package_options(*command, input);
   add_proxmox_options(*command, *options);
+  add_second_site_options(*command, *options);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->callback([options, &action] { action = [options] { return init(*options); }; });
 }

@@ -47,6 +47,7 @@ void add_commands(CLI::App& app, cli::Action& action) {
   cli::add_restore(app, action);
   cli::add_resume(app, action);
   cli::add_settings(app, action);
+  cli::add_site(app, action);
   cli::add_status(app, action);
   cli::add_switchover(app, action);
   cli::add_unfence(app, action);

@@ -8,6 +8,7 @@
 #include "controller/agent/inspect_nodes.hpp"
 #include "controller/observe/expect.hpp"
 #include "controller/report/verification_output.hpp"
+#include "decide/status/site_status.hpp"
 #include "inventory_options.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
@@ -109,11 +110,26 @@ model::ExitCode verify(const VerifyOptions& options) {
 
 }  // namespace
 
+model::Result<void> check_can_be_verified(const model::Cluster& cluster, ports::Shell& shell,
+                                          const ports::Deadline& deadline) {
+  if (!cluster.other_site.exists()) return {};
+  ports::ThreadRunner runner;
+  const auto reports =
+      agent::ask_status(agent::from_controller(shell, cluster), runner, cluster, deadline);
+  if (!decide::site_follows(decide::gather(cluster, reports))) return {};
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::refused,
+                   .what = "this site follows the other, and most checks need a primary",
+                   .hint = "pgmahout status judges it"});
+}
+
 model::Result<model::Verification> verify_cluster(model::Cluster cluster, bool has_facts,
                                                   const VerifySettings& patience,
                                                   const VerifyPorts& io) {
   const ports::Deadline first(io.clock, std::chrono::seconds(patience.deadline_seconds) / 4,
                               io.stop);
+  if (auto can = check_can_be_verified(cluster, io.shell, first); !can)
+    return std::unexpected(can.error());
   const bool complete = has_facts || complete_facts(cluster, io.shell, first);
   const auto expectation = observe::expect(cluster, complete);
   if (!expectation) return std::unexpected(expectation.error());
@@ -123,6 +139,9 @@ model::Result<model::Verification> verify_cluster(model::Cluster cluster, bool h
 model::Result<model::Verification> verify_once(model::Cluster cluster,
                                                const ports::Deadline& deadline) {
   ports::MachineShell shell;
+  if (auto can = check_can_be_verified(cluster, shell, deadline.within(deadline.remaining() / 4));
+      !can)
+    return std::unexpected(can.error());
   const bool complete = complete_facts(cluster, shell, deadline.within(deadline.remaining() / 4));
   const auto expectation = observe::expect(cluster, complete);
   if (!expectation) return std::unexpected(expectation.error());

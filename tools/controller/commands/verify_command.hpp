@@ -29,7 +29,12 @@ struct VerifyPorts {
                                                                 const VerifySettings& patience,
                                                                 const VerifyPorts& io);
 
-/// The same without retries. Gathering the facts and the checks share the one deadline.
+/// Error refused while the other site leads.
+[[nodiscard]] model::Result<void> check_can_be_verified(const model::Cluster& cluster,
+                                                        ports::Shell& shell,
+                                                        const ports::Deadline& deadline);
+
+/// verify_cluster() without retries. Gathering the facts and the checks share the one deadline.
 [[nodiscard]] model::Result<model::Verification> verify_once(model::Cluster cluster,
                                                              const ports::Deadline& deadline);
 

@@ -306,7 +306,13 @@ model::Result<SitePlan> plan_site(const model::SiteRun& run) {
   for (const auto& [name, id] : deployed_ids(run))
     if (std::ranges::find(run.nodes, name, &ProbedNode::name) == run.nodes.end())
       plan.missing.push_back(name);
-  const auto primary = primary_of_run(run, plan);
+  plan.follows = plan.writers.empty() && std::ranges::any_of(run.nodes, [](const ProbedNode& node) {
+                   return node.fence == model::kOtherSiteLeads;
+                 });
+  if (plan.follows && !run.cluster.other_site.exists())
+    return refuse("this site follows another, and the inventory names none",
+                  "put the setting back; to let this site lead, run pgmahout site promote first");
+  const auto primary = plan.follows ? std::string() : primary_of_run(run, plan);
   if (!primary) return std::unexpected(primary.error());
   plan.primary = *primary;
   if (const auto fits = check_adoption(run.cluster, plan); !fits)

@@ -22,6 +22,7 @@ struct SitePlan {
   std::vector<std::string> missing;   ///< nodes of the running cluster that the inventory lacks
   /// A node confirms commits now, and a new tag will keep failovers from asking it.
   bool narrows = false;
+  bool follows = false;  ///< the other site leads, so there is no primary
 };
 
 /// Refuses a state that the run could make worse: foreign files or servers, data of two clusters,

@@ -58,7 +58,8 @@ struct NewInventory {
   bool pgbouncer_crashes = false;
   std::vector<std::string> cautions;     ///< about the choice of packages
   std::optional<AdoptedServer> adopted;  ///< nullopt: a new server is created
-  std::optional<NewProxmox> proxmox;     ///< nullopt: the machines exist
+  OtherSite other_site;
+  std::optional<NewProxmox> proxmox;  ///< nullopt: the machines exist
 
   [[nodiscard]] bool is_first_primary(const NewNode& node) const {
     return node.name == (adopted ? adopted->node : nodes.front().name);

@@ -50,12 +50,12 @@ std::string closed_ports_text(const model::NewInventory& asked) {
 }
 
 std::string advice_on_the_vault(const model::MadeInventory& made) {
-  if (!made.vault_password_is_new)
-    return "All secrets of the cluster are new and stored in the vault: "
-           "group_vars/postgres/vault\n";
-  return "All secrets of the cluster are new and stored in the vault: group_vars/postgres/vault\n"
-         "The vault's password is in " +
-         made.vault_password_file +
+  const std::string secrets =
+      std::string("All secrets of the cluster are ") +
+      (made.inventory.other_site.may_follow_us() ? "the first site's," : "new") +
+      " and stored in the vault: group_vars/postgres/vault\n";
+  if (!made.vault_password_is_new) return secrets;
+  return secrets + "The vault's password is in " + made.vault_password_file +
          "\n"
          "Keep it safe in a password manager: the vault cannot be read without it, and\n"
          "anyone with both has every password. git ignores the file.\n";

@@ -67,6 +67,15 @@ ordered_json change_of(const std::optional<model::ChangeNote>& change) {
           {"restored_to", or_null(change->restored_to)}};
 }
 
+ordered_json site_of(const model::SiteStatus& site) {
+  const char* role = site.follows ? "follows" : "leads";
+  return {{"role", site.is_down ? "held down" : role},
+          {"other_primary", or_null(site.writer)},
+          {"streaming", site.is_streaming},
+          {"behind_bytes", or_null(site.behind_bytes)},
+          {"behind_ms", or_null(site.behind_ms)}};
+}
+
 }  // namespace
 
 std::string status_json(const model::ClusterStatus& status, int exit_code) {
@@ -79,26 +88,26 @@ std::string status_json(const model::ClusterStatus& status, int exit_code) {
                         {"node", or_null(finding.node)},
                         {"what", finding.what},
                         {"next", finding.next}});
-  const ordered_json document{
-      {"version", 1},
-      {"cluster", status.cluster},
-      {"exit_code", exit_code},
-      {"primary", or_null(status.primary)},
-      {"leader", or_null(status.leader)},
-      {"quorum", status.quorum},
-      {"vip", {{"address", status.vip}, {"holder", or_null(status.vip_holder)}}},
-      {"last_change", change_of(status.last_change)},
-      {"last_backup", or_null(status.last_backup)},
-      {"last_trial", or_null(status.last_test_restore)},
-      {"readiness",
-       {{"failover", status.readiness.no_failover.empty()},
-        {"no_failover", or_null(status.readiness.no_failover)},
-        {"failover_seconds", or_null(status.readiness.failover_seconds)},
-        {"rejoin", !status.primary.empty() && status.readiness.no_rejoin.empty()},
-        {"no_rejoin", or_null(status.readiness.no_rejoin)}}},
-      {"nodes", nodes},
-      {"logical_slots", logical_slots_of(status)},
-      {"findings", findings}};
+  ordered_json document{{"version", 1},
+                        {"cluster", status.cluster},
+                        {"exit_code", exit_code},
+                        {"primary", or_null(status.primary)},
+                        {"leader", or_null(status.leader)},
+                        {"quorum", status.quorum},
+                        {"vip", {{"address", status.vip}, {"holder", or_null(status.vip_holder)}}},
+                        {"last_change", change_of(status.last_change)},
+                        {"last_backup", or_null(status.last_backup)},
+                        {"last_trial", or_null(status.last_test_restore)},
+                        {"readiness",
+                         {{"failover", status.readiness.no_failover.empty()},
+                          {"no_failover", or_null(status.readiness.no_failover)},
+                          {"failover_seconds", or_null(status.readiness.failover_seconds)},
+                          {"rejoin", !status.primary.empty() && status.readiness.no_rejoin.empty()},
+                          {"no_rejoin", or_null(status.readiness.no_rejoin)}}},
+                        {"nodes", nodes},
+                        {"logical_slots", logical_slots_of(status)},
+                        {"findings", findings}};
+  if (status.site) document["site"] = site_of(*status.site);
   // Findings quote the servers, whose encoding may not be UTF-8.
   return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }

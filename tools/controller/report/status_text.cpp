@@ -61,6 +61,7 @@ std::string head(const ClusterStatus& status) {
   else if (status.last_change)
     text += fmt::format("last change: {} from {} to {}, lost: {}\n", status.last_change->at,
                         status.last_change->from, status.last_change->to, status.last_change->loss);
+  if (status.site) text += to_string(*status.site) + "\n";
   if (!status.last_backup.empty()) text += "last backup: " + status.last_backup + "\n";
   if (!status.last_test_restore.empty())
     text += "last test restore: " + status.last_test_restore + "\n";

@@ -74,6 +74,28 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "both versions take disk space, site.yml refuses to run, and online so does DDL",
      "end it with pgmahout upgrade finish or pgmahout upgrade cancel"},
 
+    // The other site.
+    {"site.two_writers", "site.two_writers", model::Severity::critical, "both sites accept writes",
+     "the primary sees a primary of the same data at the other site",
+     "the commits of one of them will be discarded",
+     "keep clients away from the wrong site, and run pgmahout site follow there; stop a primary of "
+     "another tool"},
+    {"site.superseded", "site.superseded", model::Severity::critical,
+     "the other site has taken over from this one", "its nodes have seen the new primary there",
+     "they are held down, and may have commits that the other site lacks",
+     "send clients to the other site; pgmahout site follow saves those commits, and follows it"},
+    {"site.no_leader", "site.no_leader", model::Severity::critical, "neither site leads",
+     "a change of site has stopped one, and has not promoted the other", "clients cannot write",
+     "run pgmahout site switchover again, in either direction"},
+    {"site.not_following", "site.not_following", model::Severity::warning,
+     "the following site does not stream", "its servers have no connection with the primary",
+     "it falls behind, and needs a new copy when the primary has removed its WAL",
+     "check the link between the sites; pgmahout-heal on the following site keeps trying"},
+    {"site.behind", "site.behind", model::Severity::warning, "the following site is far behind",
+     "it lacks WAL that was written more than a minute ago",
+     "if the leading site is lost, so are those commits",
+     "check the link between the sites, and the disks of the following one"},
+
     // Why a server does not run.
     {"server.config_broken", "", model::Severity::critical,
      "PostgreSQL on {node} has errors in its configuration",

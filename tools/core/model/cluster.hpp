@@ -13,6 +13,7 @@
 #include "model/schedule.hpp"
 #include "model/secret.hpp"
 #include "model/ssh_route.hpp"
+#include "model/two_sites.hpp"
 #include "model/version.hpp"
 
 namespace pgmahout::model {
@@ -80,7 +81,7 @@ struct Node {
   int id = 0;                    ///< Pgpool-II backend and watchdog id, dense from 0
   std::string address;           ///< IPv4 or IPv6 address of the node in the cluster's network
   bool initial_primary = false;  ///< primary at cluster creation; meaningless afterwards
-  std::string slot_name;         ///< its physical replication slot on the current primary
+  std::string slot_name;         ///< its physical replication slot on the primary; empty: none
   double backend_weight = 1.0;
   int watchdog_priority = 1;
 
@@ -90,7 +91,7 @@ struct Node {
   int delay_seconds = 0;  ///< its server replays each commit so much later; implies both tags
 
   std::string ssh_host;               ///< where the controller reaches it (ansible_host)
-  std::uint16_t ssh_port = 22;        ///< where its sshd listens, for the other nodes
+  std::uint16_t ssh_port = 22;        ///< of its sshd, for the other nodes; 0: they have no key
   std::uint16_t controller_port = 0;  ///< the controller's SSH port; 0: from ssh's configuration
   std::string ssh_user;               ///< empty: the user who runs the command
   std::string ssh_private_key_file;   ///< empty: the agent and the default keys
@@ -352,6 +353,7 @@ struct Cluster {
   SecondRepository second_repository;
   Proxmox proxmox;
   Kubernetes kubernetes;
+  OtherSite other_site;
   std::vector<Node> nodes;  ///< by id
 
   [[nodiscard]] const Node& at(int id) const { return nodes.at(static_cast<std::size_t>(id)); }
@@ -379,6 +381,11 @@ struct Cluster {
   /// The nodes that run a server, and those of them that are backends.
   [[nodiscard]] auto servers() const { return nodes | std::views::filter(&Node::has_server); }
   [[nodiscard]] auto backends() const { return nodes | std::views::filter(&Node::is_backend); }
+
+  /// Whether servers outside of the cluster stream from it, as kReplicaRole and without a slot.
+  [[nodiscard]] bool has_outside_replicas() const {
+    return !kubernetes.networks.empty() || other_site.exists();
+  }
 
   /// All networks of the nodes.
   [[nodiscard]] std::vector<std::string> networks() const;

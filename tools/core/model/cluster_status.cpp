@@ -1,5 +1,7 @@
 #include "model/cluster_status.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 
@@ -31,6 +33,19 @@ ExitCode exit_code(const ClusterStatus& status) {
     default:
       return ExitCode::not_as_it_should_be;
   }
+}
+
+std::string to_string(const SiteStatus& status) {
+  if (status.is_down) return "the other site has taken over, and this one is held down";
+  std::string text = "the other site follows this one";
+  if (status.follows)
+    text = status.writer.empty() ? "this site follows, but sees no primary at the other"
+                                 : "this site follows " + status.writer;
+  if (!status.behind_ms || !status.behind_bytes) return text + "; how far it is behind is unknown";
+  return fmt::format("{}, and is {:.1f} s and {}{} bytes behind", text,
+                     static_cast<double>(*status.behind_ms) / 1000,
+                     status.follows && status.writer.empty() ? "at least " : "",
+                     *status.behind_bytes);
 }
 
 }  // namespace pgmahout::model

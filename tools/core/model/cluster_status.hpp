@@ -88,6 +88,19 @@ struct SlotFate {
   std::string obstacle;  ///< why a change of primary would lose it now; empty: it would survive
 };
 
+/// How the two sites stand, as this one sees it.
+struct SiteStatus {
+  bool follows = false;
+  bool is_down = false;       ///< the other site has taken over, and this one waits for a person
+  std::string writer;         ///< the other site's primary; empty: none is seen
+  bool is_streaming = false;  ///< any node of the following site
+  std::optional<std::int64_t> behind_bytes;  ///< of its best node
+  std::optional<std::int64_t> behind_ms;
+};
+
+/// "this site follows 10.0.0.181, and is 0.4 s and 12 kB behind".
+[[nodiscard]] std::string to_string(const SiteStatus& status);
+
 /// A snapshot of the cluster's state.
 struct ClusterStatus {
   std::string cluster;
@@ -107,6 +120,7 @@ struct ClusterStatus {
   std::string arbiter = "watchdog";
   Readiness readiness;
   std::vector<SlotFate> logical_slots;
+  std::optional<SiteStatus> site;  ///< none: there is no other site
 };
 
 /// The worst of the findings; note when there is none.

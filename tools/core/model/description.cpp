@@ -149,6 +149,12 @@ void stored_fields(SecondRepository& repository, auto& visit) {
   visit("keep_days", repository.keep_days);
 }
 
+void stored_fields(OtherSite& site, auto& visit) {
+  visit("addresses", site.addresses);
+  visit("begins_as_follower", site.begins_as_follower);
+  visit("foreign", site.is_foreign);
+}
+
 void stored_fields(Monitoring& monitoring, auto& visit) {
   visit("kind", monitoring.kind);
   visit("network", monitoring.network);
@@ -248,6 +254,7 @@ void stored_fields(Cluster& cluster, auto& visit) {
   visit.optional("other_networks", cluster.other_networks, !cluster.other_networks.empty());
   visit.optional("kubernetes_networks", cluster.kubernetes.networks,
                  !cluster.kubernetes.networks.empty());
+  visit.optional("other_site", cluster.other_site, cluster.other_site.exists());
   visit.optional("backup", cluster.backup, cluster.backup.wanted());
   visit.optional("second_repository", cluster.second_repository,
                  !cluster.second_repository.target.empty());

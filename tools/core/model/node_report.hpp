@@ -14,6 +14,7 @@
 #include "model/pause_record.hpp"
 #include "model/pgpool_view.hpp"
 #include "model/service_state.hpp"
+#include "model/two_sites.hpp"
 
 namespace pgmahout::model {
 
@@ -183,7 +184,10 @@ struct NodeReport {
   bool ran_as_primary = false;  ///< by its control file; only of a server that runs and is silent
   std::optional<std::int64_t> takeover_ms;  ///< from a power loss to a standby without backlog
   std::optional<std::int64_t> replay_bytes_per_second;  ///< when it last had a backlog
+  std::optional<SiteNote> site;                         ///< none: there is no other site
 
+  /// Whether its site does not lead.
+  [[nodiscard]] bool is_of_follower() const { return site && site->record; }
   /// Its note of that topic, or null.
   [[nodiscard]] const Trouble* trouble(std::string_view topic) const;
 };

@@ -14,7 +14,8 @@ inline constexpr const char* kByRestart = "restart";
 inline constexpr const char* kByRestore = "restore";
 inline constexpr const char* kByUpgrade = "upgrade";
 inline constexpr const char* kByMove = "move";
-inline constexpr const char* kBySite = "site";
+inline constexpr const char* kBySite = "site";  ///< site.yml
+inline constexpr const char* kByOtherSite = "other-site";
 
 /// Automatic failover is paused on this node while the record exists. Fencing, repair and manual
 /// failovers still work.

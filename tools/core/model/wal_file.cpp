@@ -62,4 +62,13 @@ std::int64_t wal_kilobytes(const std::string& size) {
   return kilobytes;
 }
 
+// A server that is stopped at once may leave a draft of the archive script.
+bool is_archived_wal(std::string_view name) {
+  constexpr std::string_view kOfDraft = ".partial";
+  if (name.starts_with('.') && name.ends_with(kOfDraft))
+    name = name.substr(1, name.size() - 1 - kOfDraft.size());
+  const auto digits = std::min(name.find_first_not_of("0123456789ABCDEF"), name.size());
+  return digits == kWalNameLength || (digits == kTimelineDigits && name.ends_with(".history"));
+}
+
 }  // namespace pgmahout::model

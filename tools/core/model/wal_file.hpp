@@ -46,4 +46,7 @@ struct WalFile {
 /// Parses a WAL size as PostgreSQL does, where a bare number means megabytes. -1 stays -1.
 [[nodiscard]] std::int64_t wal_kilobytes(const std::string& size);
 
+/// Whether the server has put that file into its archive, which may also hold files of the user's.
+[[nodiscard]] bool is_archived_wal(std::string_view name);
+
 }  // namespace pgmahout::model

@@ -2,6 +2,7 @@
 
 #include "model/json.hpp"
 #include "observe/json_codec.hpp"
+#include "observe/sites_codec.hpp"
 
 namespace pgmahout::model {
 
@@ -57,6 +58,7 @@ void each_later_part(Report& report, const Visit& visit) {
   visit("ran_as_primary", report.ran_as_primary);
   visit("takeover_ms", report.takeover_ms);
   visit("replay_bytes_per_second", report.replay_bytes_per_second);
+  visit("site", report.site);
   if (report.fence) visit("needs_copy", report.fence->needs_copy);
   if (report.pause) visit("pause_owner", report.pause->owner);
   if (report.server) {

@@ -5,6 +5,7 @@
 
 #include "model/services.hpp"
 #include "render/access_list.hpp"
+#include "render/subject.hpp"
 
 namespace pgmahout::render {
 
@@ -14,6 +15,9 @@ std::optional<std::vector<std::string>> admitted_by_server(const model::Cluster&
   auto networks = password_networks(cluster);
   networks.insert(networks.end(), cluster.kubernetes.networks.begin(),
                   cluster.kubernetes.networks.end());
+  if (cluster.other_site.may_follow_us())
+    for (const auto& address : cluster.other_site.addresses)
+      networks.push_back(host_network(address));
   for (const auto& rule : cluster.postgresql.hba_rules) {
     if (rule.type == "local" || rule.method == "reject" || rule.address == "localhost" ||
         rule.address == "samehost")

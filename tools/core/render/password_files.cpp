@@ -76,6 +76,12 @@ std::vector<Entry> pgpass_entries(const model::Cluster& cluster) {
         {host, client_port, "*", postgresql.superuser, postgresql.superuser_password});
     entries.push_back({host, client_port, "*", pgpool.user, pgpool.password});
   }
+  for (const auto& host : cluster.other_site.addresses) {
+    entries.push_back(
+        {host, postgresql.port, "*", model::kNodeRole, settings::derived_node_password(cluster)});
+    entries.push_back({host, postgresql.port, "*", model::kReplicaRole,
+                       settings::derived_replica_password(cluster)});
+  }
   if (cluster.pooler.wanted)
     for (const auto& host : node_hosts(cluster))
       entries.push_back({host, cluster.proxy.write_port, "*", model::kPoolerRole,

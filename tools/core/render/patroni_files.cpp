@@ -34,7 +34,7 @@ json shared_parameters(const model::Cluster& cluster) {
                   {"track_commit_timestamp", "off"},
                   {"wal_keep_size", "128MB"},
                   {"wal_level", postgresql.logical_slots ? "logical" : "replica"}};
-  if (!cluster.kubernetes.networks.empty())
+  if (cluster.has_outside_replicas())
     parameters["wal_keep_size"] = settings::wal_kept_for_replica(cluster);
   for (const auto& [name, value] : postgresql.settings)
     if (parameters.contains(model::lower_case(name))) parameters[model::lower_case(name)] = value;

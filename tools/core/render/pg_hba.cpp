@@ -155,12 +155,24 @@ HbaBlock clients_of_proxy(const model::Cluster& cluster, const std::vector<HbaLi
   return block;
 }
 
-HbaBlock replica_in_kubernetes(const model::Cluster& cluster) {
-  HbaBlock block{.title = "A replica in Kubernetes", .lines = {}};
+HbaBlock outside_replica_rules(const model::Cluster& cluster) {
+  HbaBlock block{.title = "Replicas outside of the cluster", .lines = {}};
   for (const auto& each : cluster.kubernetes.networks)
     block.lines.push_back({"host", "replication", model::kReplicaRole, each, kScram, ""});
-  if (!block.lines.empty())
+  if (cluster.has_outside_replicas())
     block.lines.push_back({"host", "all", model::kReplicaRole, "all", "reject", ""});
+  return block;
+}
+
+// Its nodes ask for the servers' state and rewind, so they need the nodes' role too.
+HbaBlock other_site(const model::Cluster& cluster) {
+  HbaBlock block{.title = "The other site", .lines = {}};
+  if (!cluster.other_site.may_follow_us()) return block;
+  for (const auto& address : cluster.other_site.addresses) {
+    const auto network = host_network(address);
+    block.lines.push_back({"host", "replication", model::kReplicaRole, network, kScram, ""});
+    block.lines.push_back({"host", "all", model::kNodeRole, network, kScram, ""});
+  }
   return block;
 }
 
@@ -344,7 +356,8 @@ Files pg_hba(const Subject& subject) {
       pools_of_nodes(cluster, "Everybody who comes through Pgpool-II: from the nodes");
   const auto map = ident(cluster, *role);
   if (!pools || !map) return std::unexpected(pools ? map.error() : pools.error());
-  std::vector blocks{local(cluster, *role), nodes(cluster, *role), replica_in_kubernetes(cluster)};
+  std::vector blocks{local(cluster, *role), other_site(cluster), nodes(cluster, *role),
+                     outside_replica_rules(cluster)};
   if (cluster.proxy.wanted)
     blocks.insert(blocks.end(),
                   {kept_from_proxy(cluster, *role), clients_of_proxy(cluster, *clients)});

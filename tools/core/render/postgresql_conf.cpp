@@ -167,9 +167,10 @@ Section logical_slots(const Subject& subject) {
   return section;
 }
 
-Section kubernetes_replica(const Subject& subject) {
-  Section section{.title = "A replica in Kubernetes", .note = "It uses no slot.", .parameters = {}};
-  if (!subject.cluster.kubernetes.networks.empty())
+Section outside_replicas(const Subject& subject) {
+  Section section{
+      .title = "Replicas outside of the cluster", .note = "They use no slot.", .parameters = {}};
+  if (subject.cluster.has_outside_replicas())
     section.parameters = {{"wal_keep_size", settings::wal_kept_for_replica(subject.cluster)}};
   return section;
 }
@@ -253,7 +254,7 @@ Files postgresql_conf(const Subject& subject) {
   const auto& postgresql = subject.cluster.postgresql;
   auto sections =
       with_settings({files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
-                     replication(subject), kubernetes_replica(subject), delay(subject),
+                     replication(subject), outside_replicas(subject), delay(subject),
                      logical_slots(subject), archive(subject), logging()},
                     with_slot_extension(subject, with_safe_restore_command(postgresql.settings)),
                     {.table = postgresql_parameters(),

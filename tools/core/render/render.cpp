@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "render/follower_files.hpp"
 #include "render/subject.hpp"
 
 namespace pgmahout::render {
@@ -30,6 +31,7 @@ constexpr auto kBuilders = std::to_array<Builder>({
     {drop_ins, model::Stack::pgpool},
     {guard_units},
     of_server(wal_scripts),
+    of_server(follower_files),
     of_server(postgresql_service),
     of_server(postgresql_conf),
     of_server(pg_hba),

@@ -16,7 +16,7 @@ std::vector<model::DatabaseUser> roles_of(const model::Cluster& cluster) {
       {model::kNodeRole, settings::derived_node_password(cluster), {"SUPERUSER"}, {}}};
   if (cluster.pooler.wanted)
     roles.push_back({model::kPoolerRole, settings::derived_pooler_password(cluster), {}, {}});
-  if (!cluster.kubernetes.networks.empty())
+  if (cluster.has_outside_replicas())
     roles.push_back(
         {model::kReplicaRole, settings::derived_replica_password(cluster), {"REPLICATION"}, {}});
   roles.insert(roles.end(), postgresql.users.begin(), postgresql.users.end());

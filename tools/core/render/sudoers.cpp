@@ -40,6 +40,9 @@ std::vector<Words> root_commands(const Subject& subject, const std::string& devi
   for (const auto& service : services)
     for (const char* verb : {"start", "stop", "restart", "reload"})
       all.push_back({layout.systemctl_command, verb, service});
+  if (cluster.other_site.exists() && node.has_server())
+    for (const char* verb : {"start", "stop"})
+      all.push_back({layout.systemctl_command, verb, model::kFollowerService});
   if (cluster.proxy.wanted)
     for (const char* verb : {"restart", "reload"})
       all.push_back({layout.systemctl_command, verb, layout.proxy_service});

@@ -27,6 +27,7 @@ inline constexpr std::int64_t kMaximumPort = 65535;
 [[nodiscard]] std::span<const Setting> node_rows();
 [[nodiscard]] std::span<const Setting> proxmox_rows();
 [[nodiscard]] std::span<const Setting> kubernetes_rows();
+[[nodiscard]] std::span<const Setting> other_site_rows();
 [[nodiscard]] std::span<const Setting> playbook_rows();
 
 }  // namespace pgmahout::settings

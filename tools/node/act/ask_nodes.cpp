@@ -46,6 +46,7 @@ model::Result<nlohmann::json> ask_agent(const Context& context, const model::Nod
 
 Context watching(const Context& context, const model::Node& node, observe::ServerWork work) {
   if (node.id == context.self.id) return watching(context, work);
+  if (node.ssh_port == 0) return context;
   static constexpr ports::Duration kMarksInterval{4000};
   static constexpr ports::Duration kMarksTimeout{2000};
   auto& clock = context.deadline.clock();

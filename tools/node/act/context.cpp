@@ -10,7 +10,7 @@ namespace {
 // A reference cannot be pointed elsewhere, so such a copy names every member.
 Context copy_with(const Context& context, const ServerParts& parts, ports::Sql& sql) {
   return {.cluster = parts.cluster,
-          .self = context.self,
+          .self = parts.self == nullptr ? context.self : *parts.self,
           .layout = parts.layout,
           .shell = context.shell,
           .sql = sql,

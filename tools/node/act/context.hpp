@@ -66,12 +66,13 @@ struct Context {
 /// A copy of the context with other settings of the same nodes. `cluster` must outlive it.
 [[nodiscard]] Context with_cluster(const Context& context, const model::Cluster& cluster);
 
-/// These parts of a context differ between two major versions on one node.
+/// These parts of a context differ between two servers of one node.
 struct ServerParts {
   const model::Cluster& cluster;
   const model::Layout& layout;
   ports::LocalServer& server;
   ports::Store& store;
+  const model::Node* self = nullptr;  ///< null: the same
 };
 
 /// A copy of the context for another server. The parts must outlive it.

@@ -2,8 +2,8 @@
 
 #include "model/json.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/logical_senders.hpp"
 #include "node/act/long_work.hpp"
+#include "node/act/outside_senders.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/observe/server.hpp"
 #include "settings/timers.hpp"
@@ -73,7 +73,7 @@ Context while_shutting_down(const Context& context) {
 // shutdown itself.
 model::Result<void> stop(const Context& context, ports::StopMode mode) {
   if (mode == ports::StopMode::orderly) {
-    end_logical_senders(context);
+    end_outside_senders(context);
     context.server.ask_to_stop();
     const auto done = stop_server(while_shutting_down(context));
     if (done && !context.server.postmaster()) return {};

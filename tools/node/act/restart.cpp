@@ -8,8 +8,8 @@
 #include "node/act/entrance/held_clients.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
-#include "node/act/logical_senders.hpp"
 #include "node/act/manager.hpp"
+#include "node/act/outside_senders.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/streaming.hpp"
@@ -161,7 +161,7 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
 }
 
 model::Result<void> stop_and_start(const Context& context) {
-  end_logical_senders(context);
+  end_outside_senders(context);
   auto done = stop_server(within(context, kRestartStopTimeout));
   if (done) done = start_server(context);
   const auto writes = [&] {

@@ -9,6 +9,7 @@
 #include "ports/agent/lease_order.hpp"
 #include "ports/agent/move_request.hpp"
 #include "ports/agent/restore_messages.hpp"
+#include "ports/agent/site_request.hpp"
 #include "ports/agent/upgrade_request.hpp"
 
 namespace pgmahout::agent {
@@ -68,7 +69,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 67> kOperations{{
+constexpr std::array<Operation, 68> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -126,6 +127,7 @@ constexpr std::array<Operation, 67> kOperations{{
     {"resume", Caller::node, {}, kProbeTime, resume},
     {"revive", Caller::node, {}, kRestartTime, revive},
     {"save-wal", Caller::controller, {}, kBackupTime, save_wal},
+    {SiteRequest::kOperation, Caller::controller, kFieldNames<SiteRequest>, kCloneTime, site_step},
     {"start", Caller::node, {}, kServiceTime, start},
     {"status", Caller::node, {}, kObserveTime, status},
     {"stop", Caller::node, {}, kServiceTime, stop},

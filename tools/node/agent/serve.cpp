@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cerrno>
@@ -11,6 +12,7 @@
 #include <thread>
 
 #include "model/exit_code.hpp"
+#include "node/act/sites/site_record.hpp"
 #include "node/agent/job.hpp"
 #include "ports/agent/wire.hpp"
 #include "ports/process.hpp"
@@ -19,6 +21,11 @@
 namespace pgmahout::agent {
 
 namespace {
+
+// These would let a node write, or replace its data, beside the other site.
+constexpr auto kOnlyWhereSiteLeads =
+    std::to_array<std::string_view>({"failover", "let-go", "move", "restore-lead",
+                                     "restore-prepare", "resume", "switchover", "upgrade"});
 
 constexpr std::size_t kRequestLimit = std::size_t{1} << 20U;
 constexpr ports::Duration kRequestTimeout{30000};
@@ -160,6 +167,9 @@ model::Result<nlohmann::json> answer(act::LocalNodeOptions options, Caller calle
   if (!place) return std::unexpected(place.error());
   const ports::Deadline deadline(clock, request->deadline((*operation)->deadline), stop.token());
   const auto context = (*here)->context(deadline);
+  if (std::ranges::count(kOnlyWhereSiteLeads, request->operation()) > 0)
+    if (auto leads = act::sites::check_site_leads(context); !leads)
+      return std::unexpected(leads.error());
   const bool is_job =
       !request->text("job").value_or("").empty() && request->operation() != "cancel";
   auto result = (is_job ? run_as_job : run_while_connected)(**operation, *request, context, stop);

@@ -35,7 +35,7 @@ constexpr const char* kStandbys = R"(
          pg_wal_lsn_diff(here, flush_lsn)::bigint
     FROM pg_stat_replication,
          (SELECT CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn() END) AS own (here)
-   WHERE application_name NOT IN ('pg_basebackup', 'pgmahout')
+   WHERE application_name NOT IN ('pg_basebackup', 'pgmahout') AND application_name NOT LIKE 'follower/%'
    ORDER BY application_name)";
 
 // Servers before 17 lack the column failover.

@@ -10,6 +10,7 @@
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/process/log.hpp"
 #include "node/act/process/tool.hpp"
+#include "node/act/sites/site_record.hpp"
 #include "node/observe/server.hpp"
 #include "pgbackrest_login.hpp"
 #include "programs.hpp"
@@ -61,6 +62,7 @@ model::Result<void> prepare_one(const act::Context& context) {
 }
 
 model::Result<void> prepare(const act::Context& context) {
+  if (act::sites::read_record(context)) return {};
   auto done = prepare_one(context);
   for (const auto& other : model::by_other_repository(context.cluster)) {
     if (!done) break;
@@ -70,7 +72,9 @@ model::Result<void> prepare(const act::Context& context) {
   return done;
 }
 
+// pgBackRest needs a primary.
 model::Result<void> back_up_if_due(const act::Context& context) {
+  if (act::sites::read_record(context)) return {};
   // A killed test restore leaves a full copy of the data behind.
   if (const auto cleared = act::take_scratch(context); !cleared)
     context.log.info("{}", cleared.error().what);
@@ -79,6 +83,7 @@ model::Result<void> back_up_if_due(const act::Context& context) {
 }
 
 model::Result<void> test_if_due(const act::Context& context) {
+  if (act::sites::read_record(context)) return {};
   auto backups = act::backups_of(context);
   act::make_due_test_restore(context, backups);
   return {};

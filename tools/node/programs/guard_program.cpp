@@ -18,6 +18,8 @@
 #include "node/act/process/tool.hpp"
 #include "node/act/records/last_observation.hpp"
 #include "node/act/replication/streaming.hpp"
+#include "node/act/sites/heal_by_role.hpp"
+#include "node/act/sites/site_watch.hpp"
 #include "node/observe/reboot.hpp"
 #include "node/ports/local/icmp_echo.hpp"
 #include "node/ports/local/sign_of_life.hpp"
@@ -85,11 +87,21 @@ model::Result<void> print_reason_to_reboot(const act::Context& context) {
   return {};
 }
 
-model::Result<void> heal(const act::Context& context) {
-  const auto alive = ports::local::give_signs_of_life();
+model::Result<void> heal_own_site(const act::Context& context) {
   const auto new_shell = [] { return std::make_unique<ports::MachineShell>(); };
   return run_with_others(context, [&] { return context.manager.heal(context, new_shell); },
                          {act::keep_prerequisites, act::mark_time_for_delay, act::climb_ladders});
+}
+
+model::Result<void> heal(const act::Context& context) {
+  const auto alive = ports::local::give_signs_of_life();
+  if (!context.cluster.other_site.exists()) return heal_own_site(context);
+  return act::sites::heal_by_role(context, heal_own_site);
+}
+
+model::Result<void> pass_gates(const act::Context& context) {
+  const auto passed = act::sites::pass_site_gate(act::within(context, kGate));
+  return passed ? context.manager.pass_gate(act::within(context, kGate)) : passed;
 }
 
 struct Verb {
@@ -99,11 +111,7 @@ struct Verb {
 
 // "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and the roles run
 // "logins", "replayed" and "reboot-reason". The others are for Patroni and its unit.
-constexpr std::array<Verb, 12> kVerbs{{{"gate",
-                                        [](const act::Context& context) {
-                                          return context.manager.pass_gate(
-                                              act::within(context, kGate));
-                                        }},
+constexpr std::array<Verb, 12> kVerbs{{{"gate", pass_gates},
                                        {"promotion", act::patroni::pass_promotion_gate},
                                        {"stopping", act::patroni::stop_for_switchover},
                                        {"starting", act::patroni::allow_server_start},

@@ -33,6 +33,18 @@ class NodeMetricsWriter {
   Labels node_;
 };
 
+bool is_following(const model::NodeReport& report) {
+  return report.is_of_follower() && !report.site->record->is_down;
+}
+
+void add_other_site(const model::NodeReport& report, NodeMetricsWriter& writer) {
+  if (!report.site) return;
+  writer.of_node("site_follows", is_following(report));
+  if (const auto& age = report.site->behind_ms)
+    writer.of_node("site_behind_seconds", static_cast<double>(*age) / 1000);
+  if (const auto& bytes = report.site->behind_bytes) writer.of_node("site_behind_bytes", *bytes);
+}
+
 void add_state(const NodeMetrics& values, NodeMetricsWriter& writer) {
   const auto& report = values.report;
   const auto* server = report.server ? &report.server->state : nullptr;
@@ -40,14 +52,17 @@ void add_state(const NodeMetrics& values, NodeMetricsWriter& writer) {
   if (values.receives_wal)
     writer.of_node("node_streaming", server != nullptr && server->in_recovery &&
                                          server->receiving && !server->frozen);
-  writer.of_node("node_fenced", report.fence.has_value());
+  // A node that follows is fenced and paused on purpose, and commits nothing.
+  const bool follows = is_following(report);
+  writer.of_node("node_fenced", report.fence && !follows);
   writer.of_node("node_guarded", values.guarded);
-  writer.of_node("node_paused", report.pause.has_value());
+  writer.of_node("node_paused", report.pause && !follows);
   // Without pgmahout-heal nobody tries.
   const bool commits = report.trouble(model::kDoorTrouble) == nullptr &&
                        (server == nullptr || server->in_recovery ||
                         report.trouble(model::kServerTrouble) == nullptr);
-  if (values.guarded || !commits) writer.of_node("node_commits", commits);
+  if (!report.is_of_follower() && (values.guarded || !commits))
+    writer.of_node("node_commits", commits);
   if (values.may_hold_vip) writer.of_node("node_vip", report.holds_vip);
   if (server != nullptr && server->timeline.number != 0)
     writer.of_node("node_timeline", static_cast<std::int64_t>(server->timeline.number));
@@ -187,6 +202,7 @@ std::string node_metrics(const NodeMetrics& values) {
   NodeMetricsWriter writer(values);
   writer.of_node("written_timestamp_seconds", values.at);
   add_state(values, writer);
+  add_other_site(values.report, writer);
   if (values.report.server) {
     const auto& server = *values.report.server;
     if (!server.state.in_recovery) add_primary(values, server, writer);

@@ -21,3 +21,4 @@ struct Broken {
 /// Replication, Pgpool-II and the rest.
 [[nodiscard]] std::vector<Broken> broken_replication();
 [[nodiscard]] std::vector<Broken> broken_services();
+[[nodiscard]] std::vector<Broken> broken_between_sites();

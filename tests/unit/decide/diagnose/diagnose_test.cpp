@@ -15,7 +15,8 @@ namespace {
 
 std::vector<Broken> everything_broken() {
   auto all = broken_servers();
-  for (auto more : {broken_in_use(), broken_replication(), broken_services()})
+  for (auto more :
+       {broken_in_use(), broken_replication(), broken_services(), broken_between_sites()})
     all.insert(all.end(), more.begin(), more.end());
   return all;
 }

@@ -21,7 +21,8 @@ constexpr const char* kGitIgnore =
     "# The vault's password opens every secret of the cluster.\n"
     "/.vault-password\n";
 
-model::Result<inventory::NewFile> vault_file(const MakeInventory& request) {
+model::Result<model::Secret> secrets_of_database(const MakeInventory& request) {
+  if (request.shared) return request.shared->secrets;
   auto text = inventory::new_secrets_text();
   if (!text) return std::unexpected(text.error());
   const auto authority = model::new_authority(request.inventory.cluster_name, std::time(nullptr));
@@ -32,7 +33,12 @@ model::Result<inventory::NewFile> vault_file(const MakeInventory& request) {
           ? model::Result<model::Secret>(inventory::adopted_secrets(*request.inventory.adopted))
           : inventory::application_secret_text();
   if (!users) return std::unexpected(users.error());
-  text = model::Secret(text->reveal() + users->reveal());
+  return model::Secret(text->reveal() + users->reveal());
+}
+
+model::Result<inventory::NewFile> vault_file(const MakeInventory& request) {
+  auto text = secrets_of_database(request);
+  if (!text) return std::unexpected(text.error());
   if (const auto& proxmox = request.inventory.proxmox)
     text = model::Secret(text->reveal() + "pgmahout_proxmox_token: " +
                          inventory::yaml_text(proxmox->settings.token.reveal()) + "\n");
@@ -43,6 +49,9 @@ model::Result<inventory::NewFile> vault_file(const MakeInventory& request) {
 
 model::Result<std::vector<inventory::NewFile>> all_files(const MakeInventory& request) {
   auto files = inventory::open_files(request.inventory);
+  for (auto& file : files)
+    if (request.shared && file.path == inventory::kDatabasesFile)
+      file.content = request.shared->databases;
   auto vault = vault_file(request);
   if (!vault) return std::unexpected(vault.error());
   files.push_back(*std::move(vault));

@@ -22,6 +22,12 @@ struct VaultKey {
 [[nodiscard]] model::Result<VaultKey> vault_key(
     const std::optional<std::filesystem::path>& password_file);
 
+/// A second site has the first one's data, and so its passwords, users and databases.
+struct SharedWithFirstSite {
+  model::Secret secrets;  ///< the text of the vault
+  std::string databases;
+};
+
 /// The input of make_inventory().
 struct MakeInventory {
   model::NewInventory inventory;
@@ -29,6 +35,7 @@ struct MakeInventory {
   std::filesystem::path target;  ///< its absolute path, from free_directory()
   VaultKey key;
   std::stop_token stop;
+  std::optional<SharedWithFirstSite> shared;
 };
 
 /// Writes the inventory with new secrets in a vault, validates it with the loader, and moves it

@@ -27,14 +27,14 @@ model::Precondition one_replica_follows(const model::Node& primary,
                       names);
 }
 
+}  // namespace
+
 model::Precondition no_slot_stays(const model::ServerReport& primary, bool allow_slot_loss) {
   std::vector<std::string> names;
   for (const auto& slot : primary.slots)
     if (slot.logical && !allow_slot_loss) names.push_back(slot.name);
   return holds_unless("move.slots", names.empty() ? "" : listed(names) + " would stay behind");
 }
-
-}  // namespace
 
 const model::Node* stopped_by_move(const Evidence& evidence) {
   for (const auto& node : evidence.cluster.nodes)

@@ -245,6 +245,25 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
     {"move.slots", "no logical slot is lost, or its loss is allowed", "a replica has no slots",
      "give them up with --allow-slot-loss; afterwards their subscribers must copy all data again"},
 
+    // site.
+    {"site.pair", "the inventories describe two sites of one database",
+     "the data bring their passwords along, and each site must admit the other",
+     "correct the inventories, and run site.yml with both"},
+    {"site.follows", "most servers of the other site stream, and are less than 64 MB behind",
+     "clients wait until they have all WAL", "see pgmahout status of both sites"},
+    {"site.is_follower", "this site follows the other", "a site that leads has a primary already",
+     "see pgmahout status"},
+    {"site.majority", "most nodes of this site answer", "the new primary needs a quorum",
+     "bring another host back"},
+    {"site.other_is_silent", "no server of the other site is seen to accept writes",
+     "there would be two writers",
+     "pgmahout site switchover loses nothing; a primary of another tool must be stopped first"},
+    {"site.other_leads", "this site sees a primary at the other site", "it is to be followed",
+     "run site.yml with the other site's inventory, and open the way to its port"},
+    {"site.may_give_way", "this site has no data, or the other has taken over from it",
+     "what only this site has is discarded",
+     "if the other site's data are the right ones, add --allow-data-loss"},
+
     // drill.
     {"drill.three_nodes", "the cluster has three nodes or more",
      "a smaller cluster loses its quorum when a node is down",

@@ -1,6 +1,7 @@
 #include "controller/inventory/init/new_files.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -296,13 +297,27 @@ std::string yaml_lines(const std::string& text) {
   return block;
 }
 
+NewFile other_site_file(const model::OtherSite& site) {
+  const char* key = site.begins_as_follower ? "pgmahout_follows" : "pgmahout_followed_by";
+  const char* about =
+      "# The servers of the other site. This stays as it is when the sites change places.\n"
+      "# Both inventories must keep the same vault, users and databases.\n";
+  if (site.is_foreign) {
+    key = "pgmahout_migrates_from";
+    about = "# The servers that this cluster follows. Remove this file when it has taken over.\n";
+  }
+  return {"group_vars/postgres/other_site.yml",
+          fmt::format("---\n{}{}: {}\n", about, key,
+                      yaml_text(fmt::format("{}", fmt::join(site.addresses, ", "))))};
+}
+
 std::vector<NewFile> open_files(const model::NewInventory& inventory) {
   const std::string group = "group_vars/postgres/";
   const auto& adopted = inventory.adopted;
   std::vector<NewFile> files{
       {"hosts.yml", hosts_text(inventory)},
       {group + "connection.yml", connection_text(inventory)},
-      {group + "databases.yml", adopted ? adopted_users_text(*adopted) : kDatabasesText},
+      {std::string(kDatabasesFile), adopted ? adopted_users_text(*adopted) : kDatabasesText},
       {group + "failover.yml", failover_text(inventory)},
       {group + "monitoring.yml", monitoring_text(inventory)},
       {group + "network.yml", network_text(inventory)},
@@ -310,6 +325,7 @@ std::vector<NewFile> open_files(const model::NewInventory& inventory) {
       {group + "tls.yml", tls_text(inventory)},
       {group + "versions.yml", versions_text(inventory)}};
   if (inventory.proxmox) files.push_back({group + "proxmox.yml", proxmox_text(*inventory.proxmox)});
+  if (inventory.other_site.exists()) files.push_back(other_site_file(inventory.other_site));
   if (adopted) files.push_back({group + "adopted.yml", adopted_text(*adopted)});
   return files;
 }

@@ -18,11 +18,15 @@ struct NewFile {
 /// The file with the secrets. It has no ".yml", because linters reject an encrypted file as invalid
 /// YAML. Ansible reads it either way.
 inline constexpr std::string_view kVaultFile = "group_vars/postgres/vault";
+inline constexpr std::string_view kDatabasesFile = "group_vars/postgres/databases.yml";
 /// Hidden, so that neither Ansible nor pgmahout reads it as part of the inventory.
 inline constexpr std::string_view kVaultPasswordFile = ".vault-password";
 
 /// The unencrypted files: the hosts, and the group variables by topic.
 [[nodiscard]] std::vector<NewFile> open_files(const model::NewInventory& inventory);
+
+/// The file with the setting that names the other site.
+[[nodiscard]] NewFile other_site_file(const model::OtherSite& site);
 
 /// The text as a literal YAML block, indented for a top-level key.
 [[nodiscard]] std::string yaml_lines(const std::string& text);

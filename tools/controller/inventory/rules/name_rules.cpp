@@ -69,9 +69,9 @@ void usable_role_names(const RuleContext& context) {
       about(context, role.key)
           .refuse(fmt::format("the nodes' own programs use the role {}", role.name),
                   "choose another name");
-    if (role.name == model::kReplicaRole && !context.cluster().kubernetes.networks.empty())
+    if (role.name == model::kReplicaRole && context.cluster().has_outside_replicas())
       about(context, role.key)
-          .refuse(fmt::format("the replica in Kubernetes uses the role {}", role.name),
+          .refuse(fmt::format("replicas outside of the cluster use the role {}", role.name),
                   "choose another name");
     if (role.name.starts_with("pg_") || role.name == "public" || role.name == "none")
       about(context, role.key)

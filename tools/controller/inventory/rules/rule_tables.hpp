@@ -24,6 +24,7 @@ namespace pgmahout::inventory::rules {
 [[nodiscard]] std::span<const Rule> backup_rules();
 [[nodiscard]] std::span<const Rule> monitoring_rules();
 [[nodiscard]] std::span<const Rule> stack_rules();
+[[nodiscard]] std::span<const Rule> other_site_rules();
 [[nodiscard]] std::span<const Rule> proxmox_rules();
 
 /// These hold only for CloudNativePG's manifests, and for those of a replica.

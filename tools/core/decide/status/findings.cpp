@@ -8,7 +8,8 @@
 
 #include "decide/backup/due.hpp"
 #include "decide/backup/holes.hpp"
-#include "decide/rule_book.hpp"
+#include "decide/status/finding_list.hpp"
+#include "decide/status/site_status.hpp"
 #include "model/entrance.hpp"
 #include "model/layout.hpp"
 #include "model/logical_slots.hpp"
@@ -23,30 +24,6 @@ namespace {
 using model::BackupNote;
 using model::Hinders;
 using model::Severity;
-
-// The only way to make a finding, so that each has a row in the rule book and thus a diagnosis.
-class Findings {
- public:
-  // The caller may override the severity and the next step, which come from the row.
-  model::Finding& add(FindingId rule, const std::string& node, std::string what) {
-    all_.push_back({.id = std::string(rule->finding),
-                    .severity = rule->severity,
-                    .node = node,
-                    .what = std::move(what),
-                    .next = with_names(rule->next, {.node = node})});
-    return all_.back();
-  }
-
-  void add(model::Finding finding) { all_.push_back(std::move(finding)); }
-
-  [[nodiscard]] std::vector<model::Finding> worst_first() && {
-    std::ranges::stable_sort(all_, std::ranges::greater{}, &model::Finding::severity);
-    return std::move(all_);
-  }
-
- private:
-  std::vector<model::Finding> all_;
-};
 
 // Servers.
 
@@ -653,13 +630,17 @@ void add_pauses(const Evidence& evidence, Findings& findings) {
                    pause.since + ": " + pause.reason);
 }
 
-void find_in_guard(const Evidence& evidence, Findings& findings) {
+void add_unguarded(const Evidence& evidence, Findings& findings) {
   for (const auto& name : evidence.nodes_where(&Evidence::is_unguarded))
     findings.add("node.unguarded", name,
                  "pgmahout-guard or pgmahout-heal does not run: a primary that is cut off is not "
                  "stopped, its ports are not tested, and nothing is repaired");
+}
+
+void find_in_guard(const Evidence& evidence, Findings& findings) {
+  add_unguarded(evidence, findings);
   add_versions(evidence, findings);
-  add_pauses(evidence, findings);
+  if (!site_follows(evidence)) add_pauses(evidence, findings);
 }
 
 bool hears_nothing_of(const model::NodeReport& from, const model::Node& to) {
@@ -859,10 +840,27 @@ void find_in_backups(const Evidence& evidence, Findings& findings) {
     findings.add(with_second_named(std::move(finding)));
 }
 
+// Its nodes are fenced and paused on purpose, and it has no primary, no slots and no backups.
+void find_in_follower(const Evidence& evidence, Findings& findings) {
+  add_silent_nodes(evidence, findings);
+  for (const model::Node& node : evidence.cluster.nodes)
+    if (const auto* report = evidence.report(node)) {
+      add_troubles(node, *report, findings);
+      add_system(node, *report, findings);
+    }
+  find_in_guard(evidence, findings);
+  find_in_encryption(evidence, findings);
+}
+
 }  // namespace
 
 std::vector<model::Finding> status_findings(const Evidence& evidence, const StatusLimits& limits) {
   Findings findings;
+  find_between_sites(evidence, findings);
+  if (site_follows(evidence)) {
+    find_in_follower(evidence, findings);
+    return std::move(findings).worst_first();
+  }
   find_in_servers(evidence, findings);
   find_in_replication(evidence, limits, findings);
   find_in_logical_slots(evidence, findings);

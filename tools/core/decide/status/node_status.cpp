@@ -24,6 +24,7 @@ std::string state_of(const Evidence& evidence, const model::Node& node) {
   const auto& report = evidence.reports.at(node.id);
   if (!report) return report.error().kind == model::ErrorKind::no_answer ? "silent" : "not asked";
   if (!evidence.cluster.receives_wal(node)) return "voting";
+  if (node.witness && report->is_of_follower()) return "voting";
   if (!report->server && node.witness && !report->fence) return "not vouching";
   if (!report->server) return state_without_server(*report);
   const auto& server = report->server->state;
@@ -131,6 +132,10 @@ model::NodeStatus node_status(const Evidence& evidence, const model::Node& node)
   if (report == nullptr) return status;
   status.watchdog = watchdog_word(*report);
   status.holds_vip = report->holds_vip;
+  if (report->is_of_follower()) {
+    status.lag_bytes = report->site->behind_bytes;
+    status.lag_ms = report->site->behind_ms;
+  }
   status.paused = report->pause.has_value();
   if (report->fence) status.fence = report->fence->reason;
   status.links = report->links;

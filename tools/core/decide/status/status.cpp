@@ -5,6 +5,7 @@
 #include "decide/status/findings.hpp"
 #include "decide/status/node_status.hpp"
 #include "decide/status/readiness.hpp"
+#include "decide/status/site_status.hpp"
 #include "decide/status/slot_fates.hpp"
 #include "model/entrance.hpp"
 #include "model/stack.hpp"
@@ -73,7 +74,9 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
                               .manager = model::traits_of(cluster).manager,
                               .arbiter = model::traits_of(cluster).arbiter};
   status.readiness = judge_readiness(evidence, status.findings);
+  status.site = site_status(evidence);
   status.logical_slots = slot_fates(evidence);
+  if (site_follows(evidence)) status.last_backup = status.second_repository = "";
   for (const model::Node& node : cluster.nodes) status.nodes.push_back(node_status(evidence, node));
   return status;
 }

@@ -28,12 +28,13 @@ bool read_number(std::string_view& rest, std::uint64_t& number) {
 }  // namespace
 
 std::vector<std::string> base_backup_argv(const Context& context, const BaseBackup& backup) {
+  const std::string& slot = backup.slot.empty() ? context.self.slot_name : backup.slot;
   std::vector<std::string> argv{
       context.layout.postgresql_bin + "/pg_basebackup",
       "--dbname=" + conninfo_for_long_work(context, backup.primary, kCopyName),
       "--pgdata=" + backup.directory, "--wal-method=stream",
-      "--slot=" + (backup.slot.empty() ? context.self.slot_name : backup.slot), "--checkpoint=fast",
-      "--no-password", "--progress",
+      slot.empty() ? "--no-slot" : "--slot=" + slot, "--checkpoint=fast", "--no-password",
+      "--progress",
       // At this interval the WAL streamer checks that its parent lives,
       // so a killed copy frees its slot within a second.
       "--status-interval=1"};

@@ -35,6 +35,7 @@ void forget_elsewhere(const Context& context, const Request& request, const Undo
 // may drop the slot.
 model::Result<void> claim_slot(const Context& context, const Request& request,
                                const Workplace& workplace, UndoList& undo_list) {
+  if (context.self.slot_name.empty()) return workplace.write_undo_list(undo_list);
   const auto primary = superuser_at(context, request.primary);
   const auto before = find_slot(context, primary, context.self.slot_name);
   if (!before) return std::unexpected(before.error());

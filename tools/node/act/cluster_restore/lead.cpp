@@ -1,21 +1,18 @@
 #include "node/act/cluster_restore/lead.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <vector>
 
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
 #include "node/act/failover/failover_record.hpp"
-#include "node/act/failover/promote.hpp"
+#include "node/act/failover/start_as_primary.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
-#include "node/act/replication/slots.hpp"
-#include "node/act/replication/synchronous_standbys.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::act::cluster_restore {
@@ -28,8 +25,6 @@ constexpr ports::Duration kWhole{900000};
 constexpr ports::Duration kStopTimeout{70000};
 constexpr ports::Duration kLastWalTimeout{120000};
 constexpr ports::Duration kStartTimeout{120000};
-constexpr ports::Duration kRetryDelay{1000};
-constexpr ports::Duration kPromoteRetryDelay{100};
 
 /// One switch to the restored data, and the state needed to undo it on failure.
 class Lead {
@@ -59,8 +54,7 @@ class Lead {
 
   /// Completes a run that was interrupted after the promotion.
   [[nodiscard]] model::Result<void> tidy_up() {
-    leads_ = true;
-    if (auto done = settle(within(context_, kStartTimeout)); !done) return done;
+    if (auto done = settle(); !done) return done;
     if (auto done = pause_all(); !done) return done;
     return end();
   }
@@ -167,55 +161,22 @@ class Lead {
                          {{.at = now + 1, .timeline = {left_.left}, .cluster = left_.of}});
   }
 
-  // Debian's unit reports "started" two seconds after the server answers. Clients are waiting, so
-  // promote as soon as it answers.
   [[nodiscard]] model::Result<void> start_and_promote() {
     on_step_("starting with the restored data");
     may_run_ = true;
     if (auto done = unfence(context_); !done) return done;
-    const Context bounded = within(context_, kStartTimeout);
-    const auto& deadline = bounded.deadline;
-    model::Result<void> started;
-    std::optional<model::Result<void>> promoted;
-    std::atomic<bool> has_ended = false;
-    const auto start = [&] {
-      started = start_server(bounded);
-      has_ended = true;
+    const auto tell = [&] {
+      on_step_("promoting it");
+      return model::Result<void>{};
     };
-    const auto promote_early = [&] {
-      for (; !has_ended && !promoted; deadline.sleep(kPromoteRetryDelay))
-        if (context_.sql.connect(local_superuser(context_), deadline)) promoted = promote_here();
-    };
-    context_.runner.run({start, promote_early});
-    if (promoted) return *promoted;
-    return started ? promote_here() : started;
+    return start_as_primary(context_, {.before = tell, .after = [&] { return settle(); }});
   }
 
-  [[nodiscard]] model::Result<void> promote_here() {
-    const Context bounded = within(context_, kStartTimeout);
-    const auto server = context_.sql.connect(local_superuser(context_), bounded.deadline);
-    if (!server) return std::unexpected(server.error());
-    if (auto done = make_peer_slots(bounded, **server, context_.self); !done) return done;
-    if (auto done = set_synchronous_names(bounded, **server, context_.self); !done) return done;
-    on_step_("promoting it");
-    if (auto done = promote(bounded, **server, context_.self, [] {}); !done) return done;
+  [[nodiscard]] model::Result<void> settle() {
     leads_ = true;
-    return settle(bounded);
-  }
-
-  // Clients are writing by now, so this cannot be undone.
-  [[nodiscard]] model::Result<void> settle(const Context& bounded) {
-    model::Result<model::TimelineHistory> history;
-    const auto settled = [&] {
-      history = settle_as_primary(bounded, context_.self);
-      return history.has_value();
-    };
-    if (!ports::wait_until(settled, bounded.deadline, kRetryDelay)) {
-      history.error().kind = model::ErrorKind::incomplete;
-      return std::unexpected(history.error());
-    }
-    history_ = std::move(*history);
-    return {};
+    auto history = settle_here(context_);
+    if (history) history_ = *history;
+    return model::without_value(history);
   }
 
   // If this node cannot be stopped, the others stay down, to avoid two primaries.

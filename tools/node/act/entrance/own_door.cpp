@@ -40,6 +40,9 @@ Fitness fitness_with(const Context& context, Route route) {
   // connections if the address moved.
   if (route != Route::no_proxy && is_paused_by(context, model::kByUpgrade))
     return context.self.witness ? Fitness::partly : Fitness::whole;
+  // A site that follows serves reads.
+  if (route != Route::no_proxy && is_paused_by(context, model::kByOtherSite))
+    return Fitness::partly;
   if (is_held_down(context)) return Fitness::leaving;
   const auto probed = noted_door(context);
   if (route != Route::open || probed.is_worse) return Fitness::closed;

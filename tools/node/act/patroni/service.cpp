@@ -5,7 +5,7 @@
 #include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/local_wal.hpp"
-#include "node/act/logical_senders.hpp"
+#include "node/act/outside_senders.hpp"
 #include "node/act/patroni/api.hpp"
 #include "node/decide/went_back.hpp"
 #include "node/observe/server.hpp"
@@ -164,7 +164,7 @@ model::Result<void> restart_server(const Context& context) {
 }
 
 model::Result<void> stop_for_switchover(const Context& context) {
-  end_logical_senders(context);
+  end_outside_senders(context);
   if (!is_noted(context, kSwitchoverNote)) return {};
   context.server.ask_to_stop();
   (void)context.server.ends_within(context.deadline.within(kPatroniStopPoll));

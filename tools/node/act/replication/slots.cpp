@@ -21,7 +21,8 @@ model::Result<void> run(const Context& context, const ports::SqlTarget& primary,
 std::string slots_of_all_but(const Context& context, const std::string& name) {
   std::vector<std::string> slots;
   for (const auto& node : context.cluster.nodes)
-    if (node.name != name && context.cluster.receives_wal(node)) slots.push_back(node.slot_name);
+    if (node.name != name && context.cluster.receives_wal(node) && !node.slot_name.empty())
+      slots.push_back(node.slot_name);
   return fmt::format("{{{}}}", fmt::join(slots, ","));
 }
 

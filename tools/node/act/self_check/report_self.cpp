@@ -23,6 +23,7 @@
 #include "node/act/records/replay_speed.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
+#include "node/act/sites/site_watch.hpp"
 #include "node/act/troubles.hpp"
 #include "node/act/upgrade/following.hpp"
 #include "node/act/witness_state.hpp"
@@ -119,6 +120,7 @@ void renew_report(const Context& context, model::NodeReport& report, ports::Dura
   report.postmaster = context.server.postmaster().has_value();
   report.fence = fence_if_known(context);
   report.pause = pause_if_known(context);
+  report.site = sites::site_note(context);
   report.holds_vip = holds_entrance(context);
   report.pool_free = sessions_left(context);
   report.links = recorded_links(context);

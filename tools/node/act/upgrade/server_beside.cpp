@@ -62,16 +62,6 @@ std::string rules_for_nodes(const model::Cluster& cluster) {
   return rules;
 }
 
-// A server that is stopped at once may leave a draft of the archive script.
-bool is_of_wal(std::string_view name) {
-  constexpr std::string_view kOfDraft = ".partial";
-  if (name.starts_with('.') && name.ends_with(kOfDraft))
-    name = name.substr(1, name.size() - 1 - kOfDraft.size());
-  const auto digits = std::min(name.find_first_not_of("0123456789ABCDEF"), name.size());
-  return digits == model::kWalNameLength ||
-         (digits == model::kTimelineDigits && name.ends_with(".history"));
-}
-
 void add_options(std::vector<std::string>& options, const model::Parameters& parameters) {
   for (const auto& [name, value] : parameters)
     options.insert(options.end(), {"-c", fmt::format("{}={}", name, value)});
@@ -269,7 +259,7 @@ Done remove_version(const Context& beside, OtherFiles others) {
   for (const auto& queue : waiting_directories(beside))
     if (done) done = ports::remove_tree(queue);
   for (const auto& name : archived_in(postgresql.archive_directory))
-    if (done && is_of_wal(name))
+    if (done && model::is_archived_wal(name))
       done = ports::remove_tree(postgresql.archive_directory + "/" + name);
   std::error_code not_empty;
   std::filesystem::remove(postgresql.archive_directory, not_empty);

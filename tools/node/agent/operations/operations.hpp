@@ -259,6 +259,10 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> catch_up(const Request& request,
                                                      const Session& session);
 
+/// See SiteRequest.
+[[nodiscard]] model::Result<nlohmann::json> site_step(const Request& request,
+                                                      const Session& session);
+
 /// See MoveRequest.
 [[nodiscard]] model::Result<nlohmann::json> move_step(const Request& request,
                                                       const Session& session);

@@ -1,0 +1,91 @@
+"""The way in from a Patroni cluster that was set up by hand."""
+
+import json
+import re
+
+import pytest
+from failoverlib import lab, watch
+from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, wait_for
+from failoverlib.operations import REFUSED, once_allowed, pgmahout
+from lablib.systems import SYSTEM
+from steps import changed, is_healthy
+from two_sites import NORTH, SIX_HOSTS, SOUTH, Site, has_caught_up, ledger, link
+
+pytestmark = pytest.mark.cluster(SIX_HOSTS)
+theirs, ours = Site(NORTH), Site(SOUTH)
+BINARIES = f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin"
+DATA = "/var/lib/postgresql/theirs"
+INSTALL = f"""mkdir -p /etc/postgresql-common && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf
+apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy -o Dpkg::Options::=--force-confold install \\
+  postgresql-{SYSTEM.postgresql} patroni python3-etcd etcd-server ssl-cert"""
+ETCD = f"ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\nETCD_ADVERTISE_CLIENT_URLS=http://{NORTH[0].address}:2379\n"
+RULES = ["local all all trust", "host replication replicator 10.0.0.0/24 scram-sha-256", "host all all 10.0.0.0/24 scram-sha-256"]
+
+
+def configure(node, first_rules=()):
+    theirs.put(node.name, "/etc/patroni/config.yml", json.dumps({
+        "scope": "theirs", "name": node.name, "etcd3": {"hosts": f"{NORTH[0].address}:2379"},
+        "restapi": {"listen": f"{node.address}:8008", "connect_address": f"{node.address}:8008"},
+        "bootstrap": {"dcs": {"synchronous_mode": True, "postgresql": {"parameters": {"max_connections": 300, "wal_keep_size": "1GB"}}},
+                      "initdb": [{"encoding": "UTF8"}, {"locale": "C.UTF-8"}, "data-checksums"]},
+        "postgresql": {
+            "listen": "0.0.0.0:5432", "connect_address": f"{node.address}:5432", "data_dir": DATA, "bin_dir": BINARIES,
+            "authentication": {"superuser": {"username": "postgres", "password": "Theirs-1"},
+                               "replication": {"username": "replicator", "password": "Theirs-2"}},
+            "parameters": {"unix_socket_directories": "/run/postgresql", "ssl": "on",
+                           "ssl_cert_file": "/etc/ssl/certs/ssl-cert-snakeoil.pem",
+                           "ssl_key_file": "/etc/ssl/private/ssl-cert-snakeoil.key"},
+            "pg_hba": [*first_rules, *RULES]}}).encode())
+
+
+def patronictl(*words):
+    return theirs.on("north1", "patronictl", "-c", "/etc/patroni/config.yml", *words, seconds=120)
+
+
+def test_a_plain_patroni_is_in_use(cluster):
+    theirs.everywhere(lambda host: theirs.on(host, "sh", "-ec", INSTALL, seconds=600))
+    theirs.put("north1", "/etc/default/etcd", ETCD.encode())
+    theirs.on("north1", "systemctl", "restart", "etcd")
+    for node in NORTH:
+        configure(node)
+        theirs.on(node.name, "systemctl", "restart", "patroni")
+    assert wait_for(lambda: len([each for each in theirs.followers() if each]) == 2, HANGS, 1)
+    theirs.sql(theirs.primary(), f"CREATE ROLE ledger LOGIN PASSWORD '{LEDGER_PASSWORD}'")
+    theirs.sql(theirs.primary(), "CREATE DATABASE ledger OWNER ledger")
+    watch.make_tables(cluster)
+    link(cluster)
+
+
+def test_a_new_cluster_follows_it(cluster):
+    ours.describe("--migrates-from", ",".join(node.address for node in NORTH))
+    admitted = pgmahout(ours, "site", "admit")
+    assert admitted.code == 0, admitted.said
+    theirs.put(theirs.primary(), "/tmp/admit.sql", admitted.said.encode())
+    theirs.on(theirs.primary(), *AS_POSTGRES, "psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-f", "/tmp/admit.sql")
+    for node in NORTH:
+        configure(node, re.findall(r"^--   (host .*)", admitted.said, re.M))
+        theirs.on(node.name, "systemctl", "reload", "patroni")
+    lab.play_site(ours)
+    has_caught_up(ours, theirs.node(theirs.primary()))
+
+
+def test_it_takes_over_and_loses_no_row(cluster, tmp_path):
+    with ledger(cluster, tmp_path, route="list") as client:
+        patronictl("switchover", "--force")
+        client.flows()
+        primary = theirs.primary()
+        has_caught_up(ours, theirs.node(primary))
+        assert once_allowed(ours, "site", "promote", "--yes").code == REFUSED
+        patronictl("pause", "--wait")
+        theirs.on(primary, *AS_POSTGRES, f"{BINARIES}/pg_ctl", "stop", "-D", DATA, "-m", "fast")
+        assert "nothing was lost" in changed(ours, "site", "promote").said
+        print(f"      clients waited {client.gap_since(client.receipts().begun):.1f} s at most")
+    theirs.lab("kill", *theirs.names)
+
+
+def test_it_is_then_a_cluster_like_any_other(cluster):
+    (ours.inventory / "group_vars/postgres/other_site.yml").unlink()
+    lab.play_site(ours, "-e", "pgmahout_restart_primary=true")
+    is_healthy(ours)
+    changed(ours, "switchover")
+    is_healthy(ours)

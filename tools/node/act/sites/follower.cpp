@@ -1,0 +1,170 @@
+#include "node/act/sites/follower.hpp"
+
+#include <algorithm>
+
+#include "decide/site_lead.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/long_work.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/replication/repoint.hpp"
+#include "node/act/sites/follower_view.hpp"
+#include "node/act/sites/site_record.hpp"
+#include "node/act/sites/site_servers.hpp"
+#include "node/observe/server.hpp"
+
+namespace pgmahout::act::sites {
+
+namespace {
+
+constexpr ports::Duration kFollowerLookInterval{1000};
+constexpr ports::Duration kFollowerPeerTimeout{1000};
+// Clients wait for the first standby of a site that has taken over.
+constexpr ports::Duration kEagerAfterSender{15000};
+// The server reconnects by itself every second.
+constexpr ports::Duration kAstrayGrace{2000};
+// Longer than a reader may hold the replay up by default.
+constexpr ports::Duration kFollowerStandstill{60000};
+constexpr ports::Duration kJoinTurn{10000};
+constexpr ports::Duration kJoinTimeout{30000};
+constexpr ports::Duration kFollowerStartTimeout{300000};
+
+// Slots are left from the site's time as leader, and would keep WAL. site.yml reloads only the
+// node's own unit.
+constexpr const char* kTidyFollower =
+    "SELECT (SELECT count(pg_drop_replication_slot(slot_name)) FROM pg_replication_slots"
+    "         WHERE NOT active),"
+    "       (SELECT pg_reload_conf() FROM unnest(ARRAY['config_file', 'hba_file']) AS file"
+    "         WHERE (pg_stat_file(current_setting(file))).modification > pg_conf_load_time() LIMIT "
+    "1)";
+
+}  // namespace
+
+model::Result<rejoin::Outcome> rejoin_other_site(const Context& context,
+                                                 const model::SiteServer& primary) {
+  const FollowerView view(within(context, std::chrono::hours{24}), primary.address);
+  return rejoin::run(view.context(), {.primary = view.primary(),
+                                      .primary_keeps_standbys = primary.has_standbys,
+                                      .on_progress = [](const clone::Progress&) {}});
+}
+
+Follower::Follower(const Context& context, SiteWatch& watch)
+    : context_(context),
+      watch_(watch),
+      sessions_(context.sql),
+      asking_(with_sql_port(context, sessions_)) {}
+
+void Follower::poll() {
+  const auto record = read_record(context_);
+  if (!record || record->is_down) return;
+  const auto own = context_.self.witness ? model::SiteServer{} : ask_own_site_server(asking_);
+  const auto& theirs = context_.cluster.other_site.addresses;
+  const bool streams = std::ranges::count(theirs, own.sender) > 0;
+  const auto without_sender = without_sender_.poll(!streams, now());
+  const bool is_due = now() >= next_look_;
+  if (!is_due && (streams || without_sender > kEagerAfterSender)) return;
+  if (is_due) next_look_ = now() + kFollowerLookInterval;
+  const auto peers = ask_peers();
+  const auto* leader = decide::site_primary(peers);
+  if (leader == nullptr || !decide::may_join(*record, *leader)) {
+    joining_.restart();
+    if (is_due && context_.self.has_server()) keep_following(*record, own);
+    return;
+  }
+  // The running server confirms commits at once. Its restart can wait for its turn.
+  const auto& primary = *context_.cluster.find(observe::name_at(context_.cluster, leader->address));
+  if (own.reach && std::exchange(followed_, primary.address) != primary.address)
+    if (const auto done = repoint(within(context_, kJoinTurn), context_.self, primary); !done)
+      context_.log.warn("{}", to_string(done.error()));
+  if (own.reach && !is_its_turn(peers)) return;
+  if (const auto done = join(*record, primary); !done)
+    context_.log.error("not a standby of {} yet: {}", primary.name, to_string(done.error()));
+}
+
+std::vector<model::SiteServer> Follower::ask_peers() {
+  return ports::at_once(context_.runner, peers_with_server(context_), [&](const model::Node* node) {
+    return ask_site_server(asking_, node->address, kFollowerPeerTimeout);
+  });
+}
+
+// One after the other by their ids, and only while all others stream, so that commits go on.
+bool Follower::is_its_turn(const std::vector<model::SiteServer>& peers) {
+  const auto* leader = decide::site_primary(peers);
+  const auto is_in_the_way = [&](const model::SiteServer& peer) {
+    if (peer.writes) return false;
+    const bool goes_first =
+        context_.cluster.find(observe::name_at(context_.cluster, peer.address))->id <
+        context_.self.id;
+    return peer.sender != leader->address || (goes_first && peer.is_follower);
+  };
+  return joining_.poll(true, now()) > kJoinTurn * (context_.self.id + 1) ||
+         std::ranges::none_of(peers, is_in_the_way);
+}
+
+// The record goes last, so that an interrupted node begins again. If the rejoin takes long, the
+// usual repairs go on with it.
+model::Result<void> Follower::join(const model::SiteRecord& record, const model::Node& primary) {
+  const Context steady = uninterrupted(context_, kJoinTimeout);
+  const auto lock = take_lock(steady, SiteLock::role);
+  if (!lock || read_record(steady) != record) return model::without_value(lock);
+  auto done =
+      context_.self.witness ? model::Result<void>{} : stop_server(FollowerView(steady).context());
+  const Fence returning{.reason = "its site has taken over", .gives_way = context_.self.witness};
+  if (done) done = steady.store.write(model::kFenceRecord, to_text(returning));
+  if (done) done = steady.store.remove(model::kFollowerFenceRecord);
+  if (done && is_paused_by(steady, model::kByOtherSite))
+    done = model::without_value(resume(steady));
+  if (done) done = steady.store.remove(model::kSiteRecord);
+  if (!done || context_.self.witness) return done;
+  return model::without_value(rejoin::run(
+      steady, {.primary = primary, .by_hand = true, .on_progress = [](const clone::Progress&) {}}));
+}
+
+void Follower::keep_following(const model::SiteRecord& record, const model::SiteServer& own) {
+  const auto others = watch_.other_site();
+  const auto* primary = decide::site_primary(others);
+  if (primary != nullptr && !decide::may_follow(record, *primary)) primary = nullptr;
+  const bool is_behind = primary != nullptr && own.replayed < primary->reach->end;
+  if (!is_behind || context_.self.is_delayed()) replay_.restart();
+  const bool stands_still = replay_.poll(own.replayed, now()) > kFollowerStandstill;
+  const bool is_astray = primary != nullptr && own.sender != primary->address;
+  const bool is_new = primary != nullptr && followed_ != primary->address;
+  if (is_new) followed_ = primary->address;
+  const bool is_late = astray_.poll(is_astray, now()) >= kAstrayGrace;
+  if (is_new) retry_.reset();
+  if (context_.server.postmaster() && !stands_still && !is_late && !(is_astray && is_new)) {
+    if (primary != nullptr && !is_astray) tidy_up();
+    return;
+  }
+  if (!retry_.is_due(now())) return;
+  const auto done = repair(record, primary, stands_still);
+  watch_.note_obstacle(done ? "" : done.error().what);
+  replay_.restart();
+  astray_.restart();
+  if (done) return retry_.reset();
+  context_.log.error("it does not follow the other site, retrying in {} ms: {}",
+                     retry_.failed(now()).count(), to_string(done.error()));
+}
+
+// A restart also gives the server the limits that its primary has raised.
+model::Result<void> Follower::repair(const model::SiteRecord& record,
+                                     const model::SiteServer* primary, bool stands_still) {
+  // A step that stops the node's own server must have ended.
+  const Context briefly = within(context_, kFollowerLookInterval);
+  if (!take_lock(briefly, SiteLock::role)) return {};
+  const auto lock = take_lock(briefly, SiteLock::server);
+  // A step that was interrupted may not have fenced the node.
+  if (!lock || read_record(context_) != record || check_not_held(context_)) return {};
+  const FollowerView view(within(context_, kFollowerStartTimeout));
+  if (stands_still)
+    if (auto done = stop_server(view.context()); !done) return done;
+  if (primary != nullptr) return model::without_value(rejoin_other_site(context_, *primary));
+  return start_server(view.context());
+}
+
+void Follower::tidy_up() {
+  watch_.note_obstacle("");
+  const auto done = ask_own_server(within(asking_, kJoinTurn), {.text = kTidyFollower});
+  if (!done) context_.log.debug("{}", to_string(done.error()));
+}
+
+}  // namespace pgmahout::act::sites

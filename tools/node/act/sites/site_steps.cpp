@@ -1,0 +1,247 @@
+#include "node/act/sites/site_steps.hpp"
+
+#include "decide/refuse.hpp"
+#include "model/stack.hpp"
+#include "model/wal_file.hpp"
+#include "node/act/backup/queue.hpp"
+#include "node/act/failover/failover_record.hpp"
+#include "node/act/failover/start_as_primary.hpp"
+#include "node/act/fence.hpp"
+#include "node/act/journal.hpp"
+#include "node/act/manager.hpp"
+#include "node/act/pause.hpp"
+#include "node/act/records/arm_primary.hpp"
+#include "node/act/replication/checkpoint.hpp"
+#include "node/act/replication/standby_files.hpp"
+#include "node/act/sites/follower.hpp"
+#include "node/act/sites/follower_view.hpp"
+#include "node/act/sites/site_record.hpp"
+#include "node/act/sites/site_servers.hpp"
+#include "node/act/sorting/joining.hpp"
+#include "node/observe/server.hpp"
+#include "ports/files.hpp"
+
+namespace pgmahout::act::sites {
+
+namespace {
+
+using Done = model::Result<void>;
+
+constexpr ports::Duration kSiteStepTimeout{120000};
+constexpr ports::Duration kSiteManagerPoll{100};
+constexpr const char* kSiteOperation = "site";
+
+// Only a shutdown's checkpoint begins at its own record, which has 120 bytes and may cross a page.
+constexpr const char* kEndsWithShutdown =
+    "SELECT checkpoint_lsn = redo_lsn AND greatest(pg_last_wal_receive_lsn(),"
+    "       pg_last_wal_replay_lsn()) - checkpoint_lsn <= 160 FROM pg_control_checkpoint()";
+
+model::TimelineHistory own_history(const Context& context) {
+  return reach_on_disk(context).value_or(model::NodeWal{}).history;
+}
+
+// The record comes first: it closes the gate.
+Done stop_for_other_site(const Context& context, const model::SiteRecord& record,
+                         ports::StopMode mode) {
+  auto done = write_record(context, record);
+  if (done)
+    done = model::without_value(
+        fence(context,
+              {.reason = model::kOtherSiteLeads, .operation = kSiteOperation, .held = true}, mode));
+  if (done)
+    done = model::without_value(pause(context, model::kByOtherSite, model::kOtherSiteLeads));
+  return done && context.self.has_server() ? unskip_timelines(context) : done;
+}
+
+// An interrupted step may have left the record, and the node's own server running.
+bool is_withdrawn(const Context& context) {
+  if (!read_record(context) || check_not_held(context)) return false;
+  return !context.server.postmaster() || FollowerView(context).context().server.service_state(
+                                             context.deadline) != model::ServiceState::stopped;
+}
+
+void note_takeover(const Context& context, const decide::Takeover& order,
+                   const model::TimelineHistory& history, ports::TimePoint began) {
+  const model::LossVerdict proven{model::Loss::none, "it has all WAL of the other site"};
+  const model::LossVerdict forced{model::Loss::unknown, "the other site was not asked"};
+  Journal(context, "failover")
+      .note(to_json(FailoverRecord{.from = "the other site",
+                                   .to = context.self.name,
+                                   .why = "a change of site was requested",
+                                   .verdict = order.goal ? proven : forced,
+                                   .history = history,
+                                   .began = began,
+                                   .ended = context.deadline.clock().now()}));
+}
+
+// Without the record the node is a paused standby, which a repeated command withdraws again.
+Done become_primary(const Context& context, const decide::Takeover& order, model::Timeline from,
+                    model::Timeline to) {
+  const auto began = context.deadline.clock().now();
+  auto done = clone::write_standby_files(context.cluster.postgresql.data_directory, {});
+  if (done) done = forget_primary(context);
+  if (done) done = context.manager.forget_leaders(context);
+  if (done) done = context.store.remove(model::kSiteRecord);
+  if (done) done = unfence(context);
+  const auto settle = [&] {
+    const auto history = settle_here(context);
+    if (history) note_takeover(context, order, *history, began);
+    return model::without_value(history);
+  };
+  if (!done) return done;
+  return start_as_primary(
+      context, {.before = [&] { return skip_timelines(context, from, to); }, .after = settle});
+}
+
+Done end_pause(const Context& context) {
+  if (!is_paused_by(context, model::kByOtherSite)) return {};
+  // A Patroni that knows no primary would elect one.
+  const auto is_known = [&] { return manager_knows_primary(context); };
+  if (model::traits_of(context.cluster).runs_server && ask_own_site_server(context).writes &&
+      !ports::wait_until(is_known, context.deadline, kSiteManagerPoll))
+    return std::unexpected(model::Error{.what = "Patroni does not take it for the leader"});
+  const auto done = context.manager.set_paused(context, false);
+  return done ? model::without_value(resume(context)) : done;
+}
+
+// The server would restore these files, whose names the other cluster's WAL has too.
+Done empty_archive(const Context& context) {
+  auto directories = waiting_directories(context);
+  directories.push_back(context.cluster.postgresql.archive_directory);
+  for (const std::filesystem::path directory : directories)
+    for (const auto& name : archived_in(directory))
+      if (model::is_archived_wal(name))
+        if (auto done = ports::remove_tree(directory / name); !done) return done;
+  return {};
+}
+
+Done give_way(const Context& context, const model::SiteServer& primary, bool replaces) {
+  const auto own = reach_on_disk(context);
+  if (own && (!replaces || own->cluster == primary.reach->cluster)) return {};
+  const FollowerView view(context, primary.address);
+  auto done = check_sorts_like(view.context(), view.primary());
+  if (done) done = empty_archive(context);
+  if (!done) return done;
+  return note_fence(view.context(), {.reason = "it gets the other site's data", .gives_way = true});
+}
+
+}  // namespace
+
+model::SiteAnswer look(const Context& context) {
+  model::SiteAnswer answer{.record = read_record(context)};
+  if (context.self.witness) return answer;
+  const auto server =
+      context.server.postmaster() ? ask_own_site_server(context) : model::SiteServer{};
+  answer.runs = server.reach.has_value();
+  answer.writes = server.writes;
+  // A server that has just started has not replayed all that it has.
+  if (auto on_disk = answer.writes ? server.reach : reach_on_disk(context)) answer.reach = *on_disk;
+  return answer;
+}
+
+Done pause_for_change(const Context& context) {
+  auto done = context.manager.set_paused(context, true);
+  if (done)
+    done = model::without_value(pause(context, model::kByOtherSite, model::kOtherSiteLeads));
+  if (done && context.self.has_server() && context.server.postmaster())
+    if (const auto made = checkpoint(context, context.self); !made)
+      context.log.warn("it may stop slowly: {}", made.error().what);
+  return done;
+}
+
+Done resume_after_change(const Context& asked) {
+  const Context context = within(asked, kSiteStepTimeout);
+  const auto lock = take_lock(context, SiteLock::role);
+  if (!lock) return std::unexpected(lock.error());
+  return read_record(context) ? Done{} : end_pause(context);
+}
+
+Done withdraw(const Context& asked) {
+  const Context context = uninterrupted(asked, kSiteStepTimeout);
+  const auto lock = take_lock(context, SiteLock::role);
+  if (!lock) return std::unexpected(lock.error());
+  const auto record = decide::withdrawn(read_record(context), own_history(context));
+  if (is_withdrawn(context)) return write_record(context, record);
+  Journal(context, kSiteOperation).note({{"fenced", "a change of site"}});
+  return stop_for_other_site(context, record, ports::StopMode::orderly);
+}
+
+Done hold_down(const Context& asked, const std::string& why) {
+  const Context context = uninterrupted(asked, kSiteStepTimeout);
+  const auto lock = take_lock(context, SiteLock::role);
+  if (!lock) return std::unexpected(lock.error());
+  auto record = decide::withdrawn(read_record(context), own_history(context));
+  record.is_down = true;
+  const auto done = stop_for_other_site(context, record, ports::StopMode::immediate);
+  Journal(context, kSiteOperation).note({{"fenced", why}});
+  return done;
+}
+
+Done stand_by(const Context& asked, const std::string& change) {
+  const Context context = within(asked, kSiteStepTimeout);
+  const auto lock = take_lock(context, SiteLock::role);
+  if (!lock) return std::unexpected(lock.error());
+  const auto record = read_record(context);
+  if (!record) return decide::refuse("its site has taken over meanwhile", "see pgmahout status");
+  return write_record(context, decide::standing_by(*record, change));
+}
+
+Done prove_other_site_stopped(const Context& context) {
+  const char* next =
+      "pause the tool that runs it, and stop its primary with pg_ctl stop -m fast; "
+      "or give its last commits up with --allow-data-loss";
+  const auto own = ask_own_site_server(context).reach;
+  if (!own) return std::unexpected(own.error());
+  for (const auto& other : ask_other_site(context)) {
+    if (!other.reach && !observe::is_refused(other.reach.error()))
+      return decide::refuse(other.address + " does not say whether it writes", next);
+    if (other.writes) return decide::refuse(other.address + " accepts writes", next);
+    if (other.reach && decide::reaches_further(*other.reach, *own))
+      return decide::refuse(other.address + " has WAL that this site lacks", next);
+  }
+  if (auto done = checkpoint(context, context.self); !done) return done;
+  const auto rows = ask_own_server(context, {.text = kEndsWithShutdown});
+  if (!rows || rows->rows.at(0).at(0) == "t") return model::without_value(rows);
+  return decide::refuse("the last WAL that has arrived is not that of a clean shutdown", next);
+}
+
+Done take_over(const Context& asked, const decide::Takeover& order) {
+  const Context context = uninterrupted(asked, kSiteStepTimeout);
+  const auto role = take_lock(context, SiteLock::role);
+  if (!role) return std::unexpected(role.error());
+  const auto server = take_lock(context, SiteLock::server);
+  if (!server) return std::unexpected(server.error());
+  const auto record = read_record(context);
+  const FollowerView view(context);
+  if (record && read_fence(view.context()).value_or(Fence{}))
+    return decide::refuse("a rewind or a copy of its data is unfinished", "");
+  if (record)
+    if (auto done = stop_server(view.context()); !done) return done;
+  const auto own = reach_on_disk(context);
+  if (!own) return std::unexpected(own.error());
+  const auto timeline = decide::may_take_over(record, *own, order);
+  if (!timeline) return std::unexpected(timeline.error());
+  const auto done = become_primary(context, order, own->history.timeline, *timeline);
+  return done ? end_pause(uninterrupted(context, kSiteStepTimeout)) : done;
+}
+
+model::Result<rejoin::Outcome> follow(const Context& context, bool replaces) {
+  const auto lock = take_lock(context, SiteLock::server);
+  if (!lock) return std::unexpected(lock.error());
+  const auto record = read_record(context);
+  const auto others = ask_other_site(context);
+  const auto* primary = decide::site_primary(others);
+  if (!record || primary == nullptr)
+    return decide::refuse(record ? "it sees no primary at the other site" : "it was not withdrawn",
+                          "run the command again");
+  auto done = context.self.witness ? Done{} : give_way(context, *primary, replaces);
+  if (done)
+    done =
+        replace_record(context, *record, decide::having_seen({.taken = record->taken}, *primary));
+  if (!done) return std::unexpected(done.error());
+  if (context.self.witness) return rejoin::Outcome{};
+  rejoin::forget_copy_as_stuck(context);
+  return rejoin_other_site(context, *primary);
+}
+
+}  // namespace pgmahout::act::sites

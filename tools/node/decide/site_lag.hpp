@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+
+#include "model/wal_position.hpp"
+
+namespace pgmahout::decide {
+
+/// How far a follower is behind. It compares positions, so the sites' clocks need not agree, and a
+/// follower of an idle primary is not behind. Times are milliseconds of any one clock.
+class SiteLag {
+ public:
+  void primary_was_at(model::Lsn position, std::int64_t when);
+  void follower_is_at(model::Lsn replayed);
+
+  [[nodiscard]] std::optional<std::int64_t> bytes() const;
+  /// It grows while either side is not heard.
+  [[nodiscard]] std::optional<std::int64_t> age(std::int64_t now) const;
+
+ private:
+  struct Mark {
+    model::Lsn position;
+    std::int64_t when = 0;
+  };
+
+  std::deque<Mark> pending_;  ///< not replayed yet, oldest first
+  std::optional<std::int64_t> complete_until_;
+  std::optional<model::Lsn> replayed_;
+};
+
+}  // namespace pgmahout::decide
