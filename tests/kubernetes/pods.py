@@ -114,7 +114,7 @@ class Pods:
         for pod in reversed(self.names):
             if pod != self.names[0]:
                 self.configure(pod)
-            must("nsenter", "-nt", (self.home / pod / "postmaster.pid").read_text().split()[0], *AS_OWNER, BIN / "pg_ctl",
+            must("nsenter", "--net", "--target", (self.home / pod / "postmaster.pid").read_text().split()[0], *AS_OWNER, BIN / "pg_ctl",
                  "-D", self.home / pod, "-l", self.home / f"{pod}.log", "restart", "-m", "smart")
 
     def run_script(self, *words):
