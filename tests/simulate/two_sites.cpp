@@ -145,7 +145,7 @@ void TwoSites::guard_leader(SiteHost& host) {
   const bool is_newest = std::ranges::none_of(hosts_of(host.site), [&](const SiteHost& peer) {
     return peer.history.timeline > host.history.timeline;
   });
-  if (primary != nullptr) take_wal(host, *primary);
+  if (primary != nullptr && (host.was_primary || random.chance(30))) take_wal(host, *primary);
   if (!host.was_primary)
     host.runs = Runs::standby;
   else if (is_newest)
@@ -157,12 +157,13 @@ void TwoSites::guard_follower(SiteHost& host, model::SiteRecord record) {
   const auto* other = other_primary(host);
   if (other != nullptr) record = decide::having_seen(record, other->server());
   host.record = record;
-  if (const auto* own = primary_of(host.site);
+  if (auto* own = primary_of(host.site);
       own != nullptr && decide::may_join(record, own->server())) {
     tell(host.node.name + " joins " + own->node.name);
     host.record.reset();
     host.is_paused = host.was_primary = false;
     host.runs = Runs::standby;
+    if (fault_rate > 0 && random.chance(20)) strike(*own);
     return;
   }
   if (other != nullptr && decide::may_follow(record, other->server()) && random.chance(50)) {
