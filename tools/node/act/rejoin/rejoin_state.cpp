@@ -127,6 +127,24 @@ model::Result<void> add_node_facts(const Context& context, RejoinState& observed
   return {};
 }
 
+// A standby that was killed may have followed a timeline that its control file does not name yet.
+// If it started, it would replay that timeline past the fork.
+void add_later_timeline(const Context& context, RejoinState& observed) {
+  auto& facts = observed.facts;
+  if (facts.postmaster_runs || facts.rewind_cut_off || facts.unused_copy ||
+      !facts.control->was_standby)
+    return;
+  for (auto timeline = newest_timeline(context, *facts.control);
+       timeline > facts.control->timeline(); --timeline.number) {
+    const auto history = local_history(context, timeline);
+    if (timeline == facts.primary.timeline || history.ancestors.empty()) continue;
+    const auto diverged = measure(context, *facts.control, history, facts.primary.history);
+    if (diverged.bytes <= observed.diverged.bytes) continue;
+    facts.history = history;
+    observed.diverged = diverged;
+  }
+}
+
 bool ends_before_the_fork(const Context& context, const decide::RejoinFacts& facts) {
   if (facts.postmaster_runs || facts.rewind_cut_off || facts.unused_copy ||
       facts.control->was_standby)
@@ -165,6 +183,7 @@ model::Result<RejoinState> gather_facts(const Context& context, const model::Nod
     observed.diverged = measure(context, *facts.control, facts.history, facts.primary.history);
   else
     observed.diverged.end = facts.control->checkpoint;
+  add_later_timeline(context, observed);
   facts.end = observed.diverged.end;
   facts.went_back = facts.went_back || ends_before_the_fork(context, facts);
   return observed;
