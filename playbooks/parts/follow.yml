@@ -29,6 +29,7 @@
           ansible.builtin.assert:
             that: __follow_result.rc == 0
             fail_msg: >-
-              {{ (__follow_result.stdout | default('{}', true) | from_json).error | default(__follow_result.stderr, true) }}
+              {{ (__follow_result.stdout | default('{}', true) | from_json).error
+              | default(__follow_result.stderr, true) }}
               Run pgmahout site follow to see all checks, and to go on.
             quiet: true

@@ -13,8 +13,8 @@ from lablib.systems import SYSTEM
 from ledgerlib import audit, writers
 
 NETWORKS = "10.0.0.0/24,10.0.1.0/24"
-# Two processors cannot carry six Prometheus.
-SETTINGS = f'pgmahout_monitoring: "off"\npgmahout_client_networks: {NETWORKS}\n'
+# Two processors cannot carry six Prometheus. A drill logs in as the superuser.
+SETTINGS = f'pgmahout_monitoring: "off"\npgmahout_superuser_from_network: true\npgmahout_client_networks: {NETWORKS}\n'
 HALF_OF_THE_ROUND_TRIP = "25"
 
 

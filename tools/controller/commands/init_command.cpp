@@ -109,7 +109,8 @@ inventory::InitInput with_known_answers(const InitOptions& options, const act::F
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
   if (first == nullptr) return begun;
-  begun.postgresql_version = std::to_string(first->cluster.postgresql.version.major_number);
+  if (begun.postgresql_version.empty())
+    begun.postgresql_version = std::to_string(first->cluster.postgresql.version.major_number);
   if (begun.cluster_name.empty()) begun.cluster_name = first->cluster.name + "-second";
   return begun;
 }
@@ -161,7 +162,7 @@ void add_second_site_options(CLI::App& command, InitOptions& options) {
   command
       .add_option("--follows", options.follows,
                   "Inventory of which this becomes a second site; a setting is added there")
-      ->excludes("--adopt", "--pg-version");
+      ->excludes("--adopt");
   command
       .add_option("--migrates-from", options.migrates_from,
                   "Addresses of the servers of a cluster that another tool runs, such as Patroni")

@@ -50,10 +50,9 @@ std::string closed_ports_text(const model::NewInventory& asked) {
 }
 
 std::string advice_on_the_vault(const model::MadeInventory& made) {
-  const std::string secrets =
-      std::string("All secrets of the cluster are ") +
-      (made.inventory.other_site.may_follow_us() ? "the first site's," : "new") +
-      " and stored in the vault: group_vars/postgres/vault\n";
+  std::string secrets = std::string("All secrets of the cluster are ") +
+                        (made.inventory.other_site.may_follow_us() ? "the first site's," : "new") +
+                        " and stored in the vault: group_vars/postgres/vault\n";
   if (!made.vault_password_is_new) return secrets;
   return secrets + "The vault's password is in " + made.vault_password_file +
          "\n"

@@ -121,6 +121,7 @@ model::Result<void> Follower::join(const model::SiteRecord& record, const model:
 
 void Follower::keep_following(const model::SiteRecord& record, const model::SiteServer& own) {
   const auto others = watch_.other_site();
+  if (others.empty()) return;  // until the first look has ended
   const auto* primary = decide::site_primary(others);
   if (primary != nullptr && !decide::may_follow(record, *primary)) primary = nullptr;
   const bool is_behind = primary != nullptr && own.replayed < primary->reach->end;
@@ -136,18 +137,24 @@ void Follower::keep_following(const model::SiteRecord& record, const model::Site
     return;
   }
   if (!retry_.is_due(now())) return;
-  const auto done = repair(record, primary, stands_still);
+  const auto done = repair(record, primary, stands_still ? cure_for_standstill(own) : Cure::rejoin);
   watch_.note_obstacle(done ? "" : done.error().what);
-  replay_.restart();
+  if (stands_still) replay_.restart();
   astray_.restart();
   if (done) return retry_.reset();
   context_.log.error("it does not follow the other site, retrying in {} ms: {}",
                      retry_.failed(now()).count(), to_string(done.error()));
 }
 
-// A restart also gives the server the limits that its primary has raised.
+// A restart also gives the server the limits that its primary has raised. If it then stops at the
+// same place, with more WAL at hand, the fault lies in its data.
+Follower::Cure Follower::cure_for_standstill(const model::SiteServer& own) {
+  const bool is_again = std::exchange(restarted_at_, own.replayed) == own.replayed;
+  return is_again && own.reach && own.reach->end > own.replayed ? Cure::copy : Cure::restart;
+}
+
 model::Result<void> Follower::repair(const model::SiteRecord& record,
-                                     const model::SiteServer* primary, bool stands_still) {
+                                     const model::SiteServer* primary, Cure cure) {
   // A step that stops the node's own server must have ended.
   const Context briefly = within(context_, kFollowerLookInterval);
   if (!take_lock(briefly, SiteLock::role)) return {};
@@ -155,8 +162,13 @@ model::Result<void> Follower::repair(const model::SiteRecord& record,
   // A step that was interrupted may not have fenced the node.
   if (!lock || read_record(context_) != record || check_not_held(context_)) return {};
   const FollowerView view(within(context_, kFollowerStartTimeout));
-  if (stands_still)
+  if (cure != Cure::rejoin)
     if (auto done = stop_server(view.context()); !done) return done;
+  if (cure == Cure::copy)
+    if (auto done =
+            note_fence(view.context(), {.reason = "its replay stands still", .is_stuck = true});
+        !done)
+      return done;
   if (primary != nullptr) return model::without_value(rejoin_other_site(context_, *primary));
   return start_server(view.context());
 }

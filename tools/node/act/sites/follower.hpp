@@ -21,6 +21,9 @@ class Follower {
   void poll();
 
  private:
+  enum class Cure : std::uint8_t { rejoin, restart, copy };
+
+  [[nodiscard]] Cure cure_for_standstill(const model::SiteServer& own);
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
   [[nodiscard]] std::vector<model::SiteServer> ask_peers();
   [[nodiscard]] bool is_its_turn(const std::vector<model::SiteServer>& peers);
@@ -28,7 +31,7 @@ class Follower {
                                          const model::Node& primary);
   void keep_following(const model::SiteRecord& record, const model::SiteServer& own);
   [[nodiscard]] model::Result<void> repair(const model::SiteRecord& record,
-                                           const model::SiteServer* primary, bool stands_still);
+                                           const model::SiteServer* primary, Cure cure);
   void tidy_up();
 
   const Context& context_;
@@ -40,6 +43,7 @@ class Follower {
   Stopwatch joining_;
   Standstill<model::Lsn> replay_;
   BackOff retry_{ports::Duration{1000}, ports::Duration{30000}};
+  std::optional<model::Lsn> restarted_at_;
   std::string followed_;
   ports::TimePoint next_look_;
 };

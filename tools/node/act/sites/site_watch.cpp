@@ -142,6 +142,9 @@ std::optional<model::SiteNote> site_note(const Context& context) {
 
 model::Result<void> pass_site_gate(const Context& context) {
   if (auto leads = check_site_leads(context); !leads) return leads;
+  // See templates/follower.mustache.
+  if (!context.server.postmaster())
+    if (auto done = unskip_timelines(context); !done) return done;
   if (!context.cluster.other_site.may_follow_us()) return {};
   const auto control = context.server.control_data(context.deadline);
   if (!control || control->was_standby) return {};
