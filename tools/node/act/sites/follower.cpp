@@ -134,6 +134,7 @@ void Follower::keep_following(const model::SiteRecord& record, const model::Site
   if (is_new) retry_.reset();
   if (context_.server.postmaster() && !stands_still && !is_late && !(is_astray && is_new)) {
     if (primary != nullptr && !is_astray) tidy_up();
+    if (primary == nullptr && own.reach) fetch_last_wal(own, others);
     return;
   }
   if (!retry_.is_due(now())) return;
@@ -171,6 +172,24 @@ model::Result<void> Follower::repair(const model::SiteRecord& record,
       return done;
   if (primary != nullptr) return model::without_value(rejoin_other_site(context_, *primary));
   return start_server(view.context());
+}
+
+// A site that was stopped may be asked to lead again. Its standbys then lack the last WAL, which
+// their primary sent only to the other site.
+void Follower::fetch_last_wal(const model::SiteServer& own_server,
+                              const std::vector<model::SiteServer>& others) {
+  const auto& own = *own_server.reach;
+  const model::SiteServer* source = nullptr;
+  for (const auto& other : others)
+    if (other.is_follower && decide::has_all_of(*other.reach, own) &&
+        decide::reaches_further(*other.reach, source == nullptr ? own : *source->reach))
+      source = &other;
+  if (source == nullptr || own_server.sender == source->address) return;
+  const auto lock = take_lock(within(context_, kFollowerLookInterval), SiteLock::role);
+  if (!lock || !read_record(context_)) return;
+  const FollowerView view(within(context_, kJoinTurn), source->address);
+  const auto done = repoint(view.context(), view.context().self, view.primary());
+  if (!done) context_.log.warn("{}", to_string(done.error()));
 }
 
 void Follower::tidy_up() {

@@ -32,6 +32,8 @@ class Follower {
   void keep_following(const model::SiteRecord& record, const model::SiteServer& own);
   [[nodiscard]] model::Result<void> repair(const model::SiteRecord& record,
                                            const model::SiteServer* primary, Cure cure);
+  void fetch_last_wal(const model::SiteServer& own_server,
+                      const std::vector<model::SiteServer>& others);
   void tidy_up();
 
   const Context& context_;

@@ -36,6 +36,23 @@ constexpr const char* kEndsWithShutdown =
     "SELECT checkpoint_lsn = redo_lsn AND greatest(pg_last_wal_receive_lsn(),"
     "       pg_last_wal_replay_lsn()) - checkpoint_lsn <= 160 FROM pg_control_checkpoint()";
 
+// The follower's server has the other site's limits from its command line.
+constexpr const char* kLimitsTooLow =
+    "SELECT string_agg(name || ' = ' || setting, ', ') FROM pg_settings AS theirs"
+    " WHERE source = 'command line' AND CASE WHEN name LIKE 'max%' THEN setting::int > coalesce("
+    "   (SELECT setting FROM pg_file_settings WHERE name = theirs.name ORDER BY seqno DESC LIMIT "
+    "1),"
+    "   boot_val)::int END";
+
+// The node's own server starts as a standby first, and would refuse to with lower limits.
+Done check_limits(const Context& context) {
+  if (context.self.witness || !ask_own_site_server(context).is_follower) return {};
+  const auto rows = ask_own_server(context, {.text = kLimitsTooLow});
+  if (!rows || !rows->rows.at(0).at(0)) return model::without_value(rows);
+  return decide::refuse("it needs the other site's " + *rows->rows.at(0).at(0),
+                        "raise that in this site's inventory, and run site.yml");
+}
+
 model::TimelineHistory own_history(const Context& context) {
   return reach_on_disk(context).value_or(model::NodeWal{}).history;
 }
@@ -183,7 +200,8 @@ Done stand_by(const Context& asked, const std::string& change) {
   if (!lock) return std::unexpected(lock.error());
   const auto record = read_record(context);
   if (!record) return decide::refuse("its site has taken over meanwhile", "see pgmahout status");
-  return write_record(context, decide::standing_by(*record, change));
+  const auto fits = check_limits(context);
+  return fits ? write_record(context, decide::standing_by(*record, change)) : fits;
 }
 
 Done prove_other_site_stopped(const Context& context) {
