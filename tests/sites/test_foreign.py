@@ -19,7 +19,8 @@ INSTALL = f"""mkdir -p /etc/postgresql-common && echo 'create_main_cluster = fal
 apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy -o Dpkg::Options::=--force-confold install \\
   postgresql-{SYSTEM.postgresql} patroni python3-etcd etcd-server ssl-cert"""
 ETCD = f"ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\nETCD_ADVERTISE_CLIENT_URLS=http://{NORTH[0].address}:2379\n"
-RULES = ["local all all trust", "host replication replicator 10.0.0.0/24 scram-sha-256", "host all all 10.0.0.0/24 scram-sha-256"]
+RULES = ["local all all trust", "local replication all trust", "host replication replicator 10.0.0.0/24 scram-sha-256",
+         "host all all 10.0.0.0/24 scram-sha-256"]
 
 
 def configure(node, first_rules=()):
@@ -30,6 +31,7 @@ def configure(node, first_rules=()):
                       "initdb": [{"encoding": "UTF8"}, {"locale": "C.UTF-8"}, "data-checksums"]},
         "postgresql": {
             "listen": "0.0.0.0:5432", "connect_address": f"{node.address}:5432", "data_dir": DATA, "bin_dir": BINARIES,
+            "use_unix_socket": True, "use_unix_socket_repl": True,
             "authentication": {"superuser": {"username": "postgres", "password": "Theirs-1"},
                                "replication": {"username": "replicator", "password": "Theirs-2"}},
             "parameters": {"unix_socket_directories": "/run/postgresql", "ssl": "on",
