@@ -21,7 +21,7 @@ pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
 SETTINGS = {"pgmahout_users": [{"name": "ledger", "password": LEDGER_PASSWORD}], "pgmahout_memory_mb": 2048,
             "pgmahout_databases": [{"name": "ledger", "owner": "ledger"}], "pgmahout_pgpool_networks": "10.0.0.0/24",
             "pgmahout_pgbouncer": True}
-# What an administrator does who wants the network to be their own. The device then keeps the kernel's name.
+# An administrator takes the network over from cloud-init. The device then keeps the kernel's name.
 OWN_NETWORK = f"""echo 'network: {{config: disabled}}' >/etc/cloud/cloud.cfg.d/99-own-network.cfg
 sed -i '/set-name:/d; /match:/d; /macaddress:/d; s/eth0:/{DEVICE}:/' /etc/netplan/50-cloud-init.yaml"""
 
