@@ -62,6 +62,10 @@ CASES = {
     "restored": (status(node("db1", "primary", "writable"), node("db2"), last_change={
         "at": "2026-12-21T01:00:00.000Z", "from": "", "to": "db1", "loss": "certain", "restored_to": '"before-7"'}),
         ("All is well", "last restore", 'to "before-7", on db1')),
+    "following": (status(node("db1"), node("db2"), primary=None, site={"role": "follows", "behind_ms": 1500, "behind_bytes": 5 << 30}),
+                  ("All is well", "This site follows the other", "behind the other site", "1.5 s, 5.0 GB")),
+    "followed": (status(node("db1", "primary", "writable"), node("db2"), site={"role": "leads", "behind_ms": None, "behind_bytes": None}),
+                 ("The primary is db1.", "the other site is behind by", "unknown")),
     "broken": (status(node("db1", "none", "not answering"), node("db2"), primary=None,
                       findings=(finding("critical", "nobody is <b>primary</b>"),)),
                ("Clients cannot write", "nobody is <b>primary</b>", "not answering")),
@@ -144,6 +148,7 @@ def a_day(now):
                       "pgmahout_disk_free_ratio": 0.4 + (now - at) / 1e6, "pg_stat_database_xact_commit": (at - since) * (200 if leads else 2)}
             values |= {"pgmahout_last_change_timestamp_seconds": since} if leads else {
                 "pgmahout_replication_lag_bytes": 5 << 30 if at == now - 10 * 3600 - 120 else 0}
+            values |= {"pgmahout_site_follows": 0, "pgmahout_site_behind_seconds": 7, "pgmahout_site_behind_bytes": 3 << 30} if leads else {}
             for metric, value in values.items():
                 change = f',from="another",to="{name}"' if "change" in metric else ""
                 if name != "db3" or not 2 * 3600 < now - at < 3 * 3600:
@@ -173,5 +178,6 @@ def test_charts_show_the_last_day(page, tmp_path):
         ("Replication lag", ", at most 5.0 GB"), ("Commits per second", ", at most 200"), ("Connections", ", at most 48"),
         ("Disk in use", ", at most 60 %")]
     assert [round(float(x)) for x in re.findall(r'class="change" d="M([\d.]+)', shown)] == [75, 225] * 4
+    assert "7.0 s, 3.0 GB" in shown
     assert re.findall(r"(\w+) became primary", shown) == ["db1", "db2"]
     assert re.findall(r'<path class="node2" d="([^"]*)', shown)[-1].count("M") == 2
