@@ -123,3 +123,16 @@ TEST_CASE("a number that is in no list is a fault of ours") {
   report::MetricsText metrics("zoo");
   CHECK_THROWS_AS(metrics.one("nonsense", {}, 1), std::logic_error);
 }
+
+TEST_CASE("a follower reports its lag, and its fence only once it is held down") {
+  auto told = primary();
+  told.report.fence.emplace();
+  told.report.site = {.record = model::SiteRecord{}, .behind_bytes = 4096, .behind_ms = 1500};
+  const auto text = report::node_metrics(told);
+  CHECK(contains(text, "pgmahout_site_behind_seconds{cluster=\"zoo\",node=\"n0\"} 1.5\n"));
+  CHECK(contains(text, "pgmahout_site_behind_bytes{cluster=\"zoo\",node=\"n0\"} 4096\n"));
+  CHECK(contains(text, "pgmahout_node_fenced{cluster=\"zoo\",node=\"n0\"} 0\n"));
+  told.report.site->record = model::SiteRecord{.is_down = true};
+  CHECK(contains(report::node_metrics(told),
+                 "pgmahout_node_fenced{cluster=\"zoo\",node=\"n0\"} 1\n"));
+}
