@@ -10,7 +10,7 @@ from pathlib import Path
 from table import Suite, Table, with_needs
 
 FOLDER = "tests/suites/records"
-# Of the suites that judge a release. They run for one commit, so their records are not committed.
+# Of plain ./test, which must leave the checkout as it is.
 LOCAL_FOLDER = "build/records"
 # The most urgent first.
 FAILED, NEVER_RUN, TESTS_CHANGED, PRODUCT_CHANGED, CURRENT = STATES = (
@@ -56,7 +56,7 @@ class Records:
         return own, reads
 
     def _file(self, suite: Suite) -> Path:
-        return self.root / (LOCAL_FOLDER if suite.judges_a_release else FOLDER) / f"{suite.name}.json"
+        return self.root / (LOCAL_FOLDER if "commit" in suite.rings else FOLDER) / f"{suite.name}.json"
 
     def of(self, suite: Suite) -> Record | None:
         file = self._file(suite)

@@ -61,7 +61,7 @@ def test_suites_are_short_and_follow_what_they_need():
 
 def test_every_record_has_its_suite():
     assert {file.stem for file in (ROOT / FOLDER).glob("*.json")} <= {
-        suite.name for suite in SUITES.values() if not suite.judges_a_release}
+        suite.name for suite in SUITES.values() if "commit" not in suite.rings}
 
 
 @pytest.mark.parametrize("log, code, passed, failed", (
@@ -205,7 +205,20 @@ def test_release_goes_on_where_it_ended(root, releasing):
     (root / "build/death-fails").unlink()
     assert main(root, ["--release"]) == PASSED and releasing() == ["death"]
     assert main(root, ["--release"]) == PASSED and releasing() == []
-    assert not git(root, "status", "--porcelain")
+
+
+def test_release_goes_on_in_another_clone(root, releasing, tmp_path_factory):
+    (root / "build/death-fails").touch()
+    assert main(root, ["--release"]) == RED
+    commit(root)
+    other = tmp_path_factory.mktemp("other")
+    git(root, "clone", "-q", ".", other)
+    (other / "build").mkdir()
+    assert main(other, ["--release"]) == PASSED and (other / "build/played").read_text() == "death\n"
+
+
+def test_plain_run_leaves_the_checkout_as_it_is(root):
+    assert main(root, []) == 0 and not git(root, "status", "--porcelain")
 
 
 def test_release_judges_one_commit(root, releasing):
