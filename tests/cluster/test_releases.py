@@ -1,4 +1,4 @@
-"""A cluster that an old release has made, in use, becomes today's by one site.yml. tests/life begins with the last release.
+"""A cluster that an old release has made, in use, becomes today's by one site.yml. tests/life has the later ones.
 
 The release is built from its commit and deploys bare hosts with its own inventory, playbooks and package.
 Today's site.yml then runs with the same inventory while a client writes: nothing acknowledged is lost, no two
@@ -15,7 +15,7 @@ from failoverlib import health, kinds, site, watch
 from failoverlib.cluster import HANGS, INVENTORY, NAME, Cluster, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import PGMAHOUT, Ended, pgmahout
-from failoverlib.release import RELEASES, checkout, deploy
+from failoverlib.release import RELEASES, built, command, deploy
 from harness import stories
 from ledgerlib import audit, writers
 
@@ -49,7 +49,7 @@ class Upgrade:
         self.understands_the_nodes(PGMAHOUT)
 
     def released_verify_understands_today(self) -> None:
-        self.understands_the_nodes(self.release / "build/release/tools/pgmahout")
+        self.understands_the_nodes(command(self.release))
 
     def becomes_todays_in_use(self) -> None:
         """Today's site.yml, while a client writes through the virtual IP."""
@@ -88,8 +88,7 @@ STEPS = (Upgrade.is_made_by_the_release, Upgrade.todays_verify_understands_the_r
 
 
 def with_the_inventory_of(version: str) -> Cluster:
-    with checkout(RELEASES[version]) as release:
-        shutil.copytree(release / "inventories/lab", INVENTORY)
+    shutil.copytree(built(RELEASES[version]) / "inventories/lab", INVENTORY)
     cluster = Cluster(NAME, INVENTORY)
     cluster.configure()
     return cluster
@@ -97,10 +96,9 @@ def with_the_inventory_of(version: str) -> Cluster:
 
 @pytest.fixture(scope="module")
 def upgrade(cluster, story_name, tmp_path_factory):
-    with checkout(RELEASES[story_name]) as release:
-        yield Upgrade(release, cluster, tmp_path_factory.mktemp("notes"))
+    return Upgrade(built(RELEASES[story_name]), cluster, tmp_path_factory.mktemp("notes"))
 
 
-@stories(**{version: (kinds.Kind(partial(with_the_inventory_of, version)), STEPS) for version in list(RELEASES)[:-1]})
+@stories(**{version: (kinds.Kind(partial(with_the_inventory_of, version)), STEPS) for version in ("0.1.0", "0.2.0")})
 def test_upgrade(upgrade, step):
     step(upgrade)

@@ -4,17 +4,16 @@ Each story leaves the cluster in the lab's cache. A story that does not find it 
 """
 
 import re
-import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import accounts
-import application
+import aged
 import upgrades
-from aged import AgedCluster
+from aged import AgedCluster, becomes_todays
 from backuplib.places import Place
 from failoverlib import kinds, release, scenarios, site, stacks, watch
-from failoverlib.cluster import HANGS, run, wait_for
+from failoverlib.cluster import HANGS, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
 from harness import stories
@@ -34,27 +33,10 @@ pgmahout_backup_target: /srv/shared/backups
 
 def is_made_by_the_last_release(cluster):
     """With its own init, playbooks and package."""
-    with release.checkout(list(release.RELEASES.values())[-1]) as source:
-        release.build(source)
-        released = source / "build/release/tools/pgmahout"
-        cluster.is_described_by(released)
-        cluster.append(OWN, SETTINGS)
-        Place(cluster).make()
-        release.deploy(source, cluster)
-        watch.make_tables(cluster)
-        application.install(cluster)
-        # The timer may be making the first one.
-        assert wait_for(lambda: run(*cluster.argv("run", "--", released, "backup", "--full", "-i", cluster.inventory)).returncode == 0,
-                        HANGS, 3)
-    with TemporaryDirectory() as directory:
-        played(cluster, lambda trial: trial.fault("clients write", lambda: time.sleep(5)), Path(directory))
-    accounts.write_down(cluster)
-
-
-def becomes_todays(cluster, directory):
-    def upgraded(trial):
-        trial.fault("today's site.yml", lambda: play_site(cluster))
-    played(cluster, upgraded, directory)
+    source = release.built(list(release.RELEASES.values())[-1])
+    cluster.is_described_by(release.command(source))
+    cluster.append(OWN, SETTINGS)
+    aged.is_put_to_use(source, cluster)
 
 
 def gets_new_passwords(cluster, directory):

@@ -6,9 +6,9 @@ from functools import partial
 import pytest
 from failoverlib import scenarios, told
 from steps import played
-from third_host import KEPT_WAL, THIRD, WITH_A_WITNESS
+from third_host import (KEPT_WAL, THIRD, WITH_A_WITNESS, expect_takeover, leave_standby_behind, reconnect_standby,
+                        standby_replays_the_witness)
 
-SEGMENTS = 4
 # Far longer than a failover that works.
 REFUSING_SECONDS = 25
 pytestmark = pytest.mark.cluster(WITH_A_WITNESS)
@@ -33,28 +33,6 @@ def test_clients_write_without_any_one_host(play, role):
     play(lambda trial: scenarios.power_loss(trial, host_of(trial, role)))
 
 
-def leave_standby_behind(trial):
-    """Only the witness confirms the ledger's rows meanwhile."""
-    cluster, standby = trial.cluster, trial.standbys[0]
-    trial.fault(f"{standby} is cut off", lambda: cluster.lab("partition", standby))
-    trial.wait_for_writes()
-    for _ in range(SEGMENTS):
-        cluster.sql(trial.primary, "SELECT pg_logical_emit_message(true, 'filler', repeat('x', 16 << 20))")
-    end = cluster.sql(trial.primary, "SELECT pg_current_wal_flush_lsn()")
-    assert int(cluster.sql(standby, f"SELECT '{end}' - pg_last_wal_receive_lsn()")) > SEGMENTS * 16 << 20
-
-
-def reconnect_standby(trial):
-    trial.repair(trial.standbys[0], "the standby is connected again", lambda: trial.cluster.lab("heal"))
-
-
-def expect_takeover(trial):
-    trial.wait_for_writes()
-    told.expect_replaced(trial)
-    assert told.last_change(trial)["loss"] == "none"
-    trial.boot(trial.primary)
-
-
 def expect_refusal(trial, cause):
     time.sleep(REFUSING_SECONDS)
     assert trial.cluster.sql(trial.standbys[0], "SELECT pg_is_in_recovery()") == "t"
@@ -62,12 +40,7 @@ def expect_refusal(trial, cause):
 
 
 def test_the_standby_replays_what_only_the_witness_has(play):
-    def scenario(trial):
-        leave_standby_behind(trial)
-        trial.power_off(trial.primary)
-        reconnect_standby(trial)
-        expect_takeover(trial)
-    play(scenario)
+    play(standby_replays_the_witness)
 
 
 def test_a_rebooted_witness_still_vouches(play):

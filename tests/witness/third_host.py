@@ -2,7 +2,7 @@
 
 import re
 
-from failoverlib import kinds, stacks, watch
+from failoverlib import kinds, stacks, told, watch
 from failoverlib.cluster import Cluster
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
@@ -11,6 +11,7 @@ from lablib.lab import Lab, need
 
 THIRD = "postgres3"
 KEPT_WAL = "/var/lib/pgmahout/witness"
+SEGMENTS = 4
 # A drill writes as the superuser.
 SETTINGS = kinds.BACKUPS + "pgmahout_superuser_from_network: true\n"
 KINDS = r"      pgmahout_(witness|never_promote|no_reads|delay_seconds):.*\n"
@@ -71,3 +72,32 @@ def join(trial):
 def witness_gives_way(trial):
     trial.cluster.make_third()
     join(trial)
+
+
+def leave_standby_behind(trial):
+    """Only the witness confirms the ledger's rows meanwhile."""
+    cluster, standby = trial.cluster, trial.standbys[0]
+    trial.fault(f"{standby} is cut off", lambda: cluster.lab("partition", standby))
+    trial.wait_for_writes()
+    for _ in range(SEGMENTS):
+        cluster.sql(trial.primary, "SELECT pg_logical_emit_message(true, 'filler', repeat('x', 16 << 20))")
+    end = cluster.sql(trial.primary, "SELECT pg_current_wal_flush_lsn()")
+    assert int(cluster.sql(standby, f"SELECT '{end}' - pg_last_wal_receive_lsn()")) > SEGMENTS * 16 << 20
+
+
+def reconnect_standby(trial):
+    trial.repair(trial.standbys[0], "the standby is connected again", lambda: trial.cluster.lab("heal"))
+
+
+def expect_takeover(trial):
+    trial.wait_for_writes()
+    told.expect_replaced(trial)
+    assert told.last_change(trial)["loss"] == "none"
+    trial.boot(trial.primary)
+
+
+def standby_replays_the_witness(trial):
+    leave_standby_behind(trial)
+    trial.power_off(trial.primary)
+    reconnect_standby(trial)
+    expect_takeover(trial)
