@@ -97,12 +97,12 @@ MD5 = Row(
 # Answers with two databases, and says to which of them it is led.
 TWO_DATABASES = """case "$*" in
   *--command=*) echo '["app", "it\\u0027s"]' ;;
-  *) grep connect | cut -d'"' -f2 >>"$here/done" ;;
+  *) grep connect | cut -d' ' -f3 >>"$here/done" ;;
 esac"""
 REVOKED = Row(
     "postgresql/objects", "+", dict(GIVEN, postgresql_server={"in_recovery": False}, postgresql_users=[],
                                     postgresql_databases=[], postgresql_extensions=[]),
-    programs={"psql": TWO_DATABASES}, hosts=("p1",), done="dbname='app' dbname='it\\'s'")
+    programs={"psql": TWO_DATABASES}, hosts=("p1",), done="postgresql:///app postgresql:///it%27s")
 DIRECTORIES = (gives("given given"), gives("given", "/none"), gives("", "/none", "/none/archive"))
 PAUSES = (
     restarts([], "pause restart resume"),

@@ -118,10 +118,10 @@ __postgresql_revoke_query: >-
   and exists (select from aclexplode(coalesce(p.proacl, acldefault('f', p.proowner))) where grantee = 0) order by 1;
 # Ansible releases differ in how they read a backslash in an expression.
 __postgresql_backslash: "\\"
+# A URI, because a line end in a quoted name would end psql's command, and the rest would run as SQL.
 __postgresql_revoke_script: |
   {% for name in __postgresql_all_databases.stdout | default('[]') | from_json %}
-  \connect -reuse-previous=on "dbname='{{ name | replace(__postgresql_backslash, __postgresql_backslash * 2)
-  | replace("'", __postgresql_backslash ~ "'") | replace('"', '""') }}'"
+  \connect -reuse-previous=on postgresql:///{{ name | urlencode }}
   {{ __postgresql_revoke_query }}
   {% if not ansible_check_mode %}
   \gexec
