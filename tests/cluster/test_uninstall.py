@@ -12,6 +12,9 @@ from steps import ask, changed, keep_authority
 from test_adopt import AT_HOME, LAB_ACCESS
 
 PLAYBOOK = "playbooks/uninstall.yml"
+NOTE = "/var/backups/pgmahout-removal"
+# psql would end its \connect at this name's line end.
+ODD = "x\nCREATE ROLE intruder;--"
 LEFT = """find /etc /usr /var/lib /var/backups /data1 -iname '*pgmahout*' -not -path '/var/lib/systemd/*' -not -name '*ledger*'
 systemctl list-units --plain --no-legend --state=active 'pgmahout*' pgpool2.service haproxy.service"""
 pytestmark = pytest.mark.cluster(kinds.INITIAL)
@@ -29,6 +32,14 @@ def test_nothing_goes_unasked(cluster):
     site.verified(cluster)
 
 
+def test_the_note_of_an_old_run_keeps_no_standby(cluster):
+    standby = cluster.others(cluster.primary())[0]
+    cluster.put(standby, NOTE, standby + "\n")
+    assert "is the primary now" in stacks.playbook(cluster, PLAYBOOK, "-e", "confirm=uninstall", code=2)
+    cluster.everywhere(lambda host: cluster.on(host, "rm", "-f", NOTE))
+    site.verified(cluster)
+
+
 def test_the_primary_stays_with_every_commit(cluster, tmp_path):
     """It is not the first one, and the run is interrupted while no server runs."""
     keep_authority(cluster)
@@ -36,6 +47,8 @@ def test_the_primary_stays_with_every_commit(cluster, tmp_path):
     if cluster.primary() != "postgres2":
         changed(cluster, "switchover", "--to", "postgres2")
     address = cluster.node("postgres2").address
+    cluster.sql("postgres2", f'CREATE DATABASE "{ODD}"')
+    cluster.put("postgres3", own := f"/etc/postgresql/{SYSTEM.postgresql}/main/own.key", "mine\n")
     with watch.writer(cluster, tmp_path / "notes", "leaving", address, 5432):
         stacks.run_until(cluster, "TASK [Write the plain server", "ansible-playbook", "-i", cluster.inventory, PLAYBOOK, "-e", "confirm=uninstall")
         stacks.playbook(cluster, PLAYBOOK, "-e", "confirm=uninstall")
@@ -45,7 +58,10 @@ def test_the_primary_stays_with_every_commit(cluster, tmp_path):
     assert cluster.primary() == "postgres2"
     assert set(receipts.read(tmp_path / "notes").acknowledged) <= {int(row) for row in rows_at(cluster, address, 5432).split()}
     assert ask(cluster, f"host={address} dbname=ledger user=ledger", "INSERT INTO ledger VALUES ('alone', 1) RETURNING id") == "1"
-    assert cluster.sql("postgres2", "SELECT count(*) FROM pg_replication_slots") == "0"
+    assert cluster.sql("postgres2", "SELECT count(*), to_regrole('intruder') FROM pg_replication_slots") == "0|"
+    assert cluster.on("postgres3", "cat", own) == "mine"
+    cluster.on("postgres3", "rm", "-r", os.path.dirname(own))
+    assert "was removed already" in stacks.playbook(cluster, PLAYBOOK, "-e", "confirm=uninstall", code=2)
 
 
 def test_adopt_takes_it_back(cluster):
@@ -65,6 +81,7 @@ def test_adopt_takes_it_back(cluster):
     cluster.inventory, cluster.stack = again, "pgpool"
     lab.play_site(cluster, "-e", "pgmahout_adopt_restart=true")
     site.verified(cluster)
+    assert cluster.sql("postgres2", "SELECT to_regrole('intruder')") == ""
     assert ask(cluster, f"host={cluster.vip} port=5000 dbname=ledger user=ledger", "SELECT id FROM ledger WHERE run = 'alone'") == "1"
 
 

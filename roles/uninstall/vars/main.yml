@@ -8,6 +8,8 @@ __uninstall_roles: >-
   {{ [__uninstall_host.layout.node_role, 'pgmahout_pooler', 'pgmahout_replicators',
   __uninstall_cluster.postgresql.replication_user, __uninstall_cluster.pgpool.user]
   + (['streaming_replica'] if __uninstall_cluster.keys() | intersect(['kubernetes_networks', 'other_site']) else [])
+  + ([__uninstall_cluster.postgresql.superuser] | reject('equalto', 'postgres') | list
+  if __uninstall_cluster.adopt is defined else [])
   + ([__uninstall_cluster.monitoring.user] if __uninstall_cluster.monitoring is defined else []) }}
 __uninstall_environment:
   note: "{{ __uninstall_note }}"
