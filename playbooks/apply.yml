@@ -22,6 +22,10 @@
   ansible.builtin.import_playbook: packages.yml
   when: cluster_facts_further_packages | difference(cluster_state_probe.packages | list) | length > 0
 
+# It admits the networks of the access rules.
+- name: Firewall
+  ansible.builtin.import_playbook: firewall.yml
+
 - name: Passwords
   ansible.builtin.import_playbook: passwords.yml
 

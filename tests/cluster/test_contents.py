@@ -55,6 +55,11 @@ def test_a_user_is_added_without_site_yml(cluster):
         assert ask(cluster, login(cluster, "reports", port), "SELECT 1") == "1"
 
 
+def test_a_rule_for_another_network_opens_the_firewall(cluster):
+    apply(cluster, postgresql_hba=["host ledger reports 10.9.0.0/24 scram-sha-256"])
+    assert all("10.9.0.0/24" in rules for rules in cluster.everywhere(lambda host: cluster.on(host, "nft", "list", "table", "inet", "pgmahout")))
+
+
 def test_a_larger_change_is_refused(cluster):
     assert "more than a small change: backup" in apply(cluster, code=5, backup_keep_days=3)
 

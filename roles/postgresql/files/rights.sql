@@ -1,6 +1,6 @@
 -- Grants what the groups of the current database lack. The objects of extensions are left alone.
 -- Later tables get their rights from the default privileges of whoever makes them: the database's owner, its members,
--- and the owners of its tables. Other superusers are left out, because they create the extensions.
+-- and the owners of its tables. Superusers are left out, because they create the extensions.
 WITH kinds AS (
   SELECT r.oid AS grouped, rolname, on_tables, on_sequences
     FROM (VALUES ('readers', '{SELECT}'::text[], '{SELECT}'::text[]),
@@ -20,7 +20,7 @@ relations AS (
 makers AS (
   SELECT r.oid, rolname FROM pg_roles r, pg_database
    WHERE datname = current_database()
-     AND (r.oid = datdba OR NOT rolsuper AND (pg_has_role(r.oid, datdba, 'member') OR r.oid IN (SELECT relowner FROM relations)))),
+     AND NOT rolsuper AND (pg_has_role(r.oid, datdba, 'member') OR r.oid IN (SELECT relowner FROM relations))),
 wanted (sentence, grouped, rolname, acl, rights) AS (
   SELECT format('GRANT %%s ON DATABASE %s TO %%I', replace(quote_ident(datname), '%', '%%')), grouped, rolname, datacl, '{CONNECT}'::text[]
     FROM kinds, pg_database WHERE datname = current_database()
