@@ -22,8 +22,9 @@ pgmahout_databases:
   - {name: thai, locale: th_TH.UTF-8}
   - {name: german, locale: de_DE.UTF-8}
 """
-WORDS = """CREATE TABLE words AS SELECT n, chr(n) || 'a' AS word FROM generate_series(33, 383) AS n;
+WORDS = """CREATE TABLE words AS SELECT n, chr(n) || 'a' AS word, to_jsonb(chr(n) || 'a') AS document FROM generate_series(33, 383) AS n;
 CREATE UNIQUE INDEX by_word ON words (word);
+CREATE INDEX by_document ON words (document);
 CREATE INDEX by_number ON words (n);
 CREATE INDEX by_icu ON words (word COLLATE "de-x-icu")"""
 FOUND_BY_INDEX = """SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off;
@@ -120,7 +121,7 @@ def test_with_only_such_standbys_a_failover_waits(cluster):
     assert cluster.primary() == THIRD
 
 
-def test_only_the_index_that_is_out_of_order_is_rebuilt(cluster, tmp_path):
+def test_only_the_indexes_that_are_out_of_order_are_rebuilt(cluster, tmp_path):
     def files():
         return {f"{database} {row}" for database in ("thai", "german")
                 for row in re.findall(r"by_\S+", cluster.psql(SECOND, database, FILES))}
@@ -130,7 +131,7 @@ def test_only_the_index_that_is_out_of_order_is_rebuilt(cluster, tmp_path):
         changed(cluster, "switchover", "--to", SECOND, "--allow-other-sorting")
         expect_findings(cluster, {SECOND: "sorting.changed"})
         print(changed(cluster, "reindex").said, flush=True)
-    assert [each.partition("|")[0] for each in files() - before] == ["thai by_word"]
+    assert {each.partition("|")[0] for each in files() - before} == {"thai by_word", "thai by_document"}
     assert found_by_index(cluster, SECOND) == 351
     rows = cluster.psql(SECOND, "ledger", audit.STATEMENT.format(run="reindex"))
     assert set(receipts.read(tmp_path / "notes").acknowledged) <= {int(row) for row in rows.split()}

@@ -86,8 +86,9 @@ void PrimaryLadder::ask_standbys(decide::PrimaryQuestion& question) {
     question.standby_runs |= node.may_lead && !observe::refuses_connections(node);
     if (!is_ready.at(static_cast<std::size_t>(node.id))) continue;
     ++question.ready;
-    question.has_candidate |= node.may_lead && !lacks_what_it_confirmed(node, question);
-    if (node.may_lead && node.server && !node.server->is_shut_in && !node.server->sorts_otherwise &&
+    const bool is_eligible = node.may_lead && !(node.server && node.server->sorts_otherwise);
+    question.has_candidate |= is_eligible && !lacks_what_it_confirmed(node, question);
+    if (is_eligible && node.server && !node.server->is_shut_in &&
         (!std::exchange(question.has_open_candidate, true) || node.server->is_sound()))
       successor_ = node.name;
     mark += node.name + (node.server ? to_string(node.server->replay) : "");

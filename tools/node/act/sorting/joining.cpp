@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <gnu/libc-version.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -15,6 +16,12 @@ namespace pgmahout::act {
 namespace {
 
 constexpr ports::Duration kPrimarysCollationsTimeout{10000};
+
+// Any user can name a locale. A server in single-user mode reads backslashes and line ends before
+// it reads quotes, so quoting would not keep those from ending the statement.
+bool is_plain_locale(std::string_view locale) {
+  return std::ranges::all_of(locale, [](char each) { return each >= ' ' && each != '\\'; });
+}
 
 // Only a server can say which version its ICU has, so a new and empty one is asked.
 class EmptyServer {
@@ -64,6 +71,10 @@ model::Result<void> check_sorts_like(const Context& context, const model::Node& 
   EmptyServer server(context);
   std::set<std::string> differences;
   for (const auto& collation : theirs.value_or(observe::Collations{})) {
+    if (!is_plain_locale(collation.locale)) {
+      context.log.warn("{} was not compared: its locale has no usual name", collation.object);
+      continue;
+    }
     const auto own =
         collation.provider == "icu" ? server.icu_version(collation.locale) : gnu_get_libc_version();
     if (!own) return std::unexpected(own.error());

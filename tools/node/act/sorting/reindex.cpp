@@ -13,8 +13,8 @@ namespace pgmahout::act {
 namespace {
 
 // Only its own text says which collation an expression or a predicate uses.
-// A hash index does not depend on the order, unless unequal
-// bytes can be equal text.
+// A hash index does not depend on the order, unless unequal bytes can be equal text.
+// An index of jsonb, rows or ranges names no collation, but compares the text in them.
 constexpr const char* kDependentIndexes = R"(
   SELECT indexrelid::regclass, pg_relation_size(indexrelid),
          amname = 'btree' AND indexprs IS NULL AND indpred IS NULL AND NOT is_loose, indisexclusion
@@ -22,6 +22,8 @@ constexpr const char* kDependentIndexes = R"(
          LATERAL (SELECT EXISTS (SELECT FROM pg_collation WHERE oid = ANY (indcollation) AND NOT collisdeterministic)) AS l (is_loose)
    WHERE relkind = 'i' AND relpersistence <> 't' AND indisvalid AND indexrelid >= 16384
      AND (indcollation::oid[] && $1::oid[] AND (amname <> 'hash' OR is_loose)
+          OR amname = 'btree' AND indclass::oid[] && ARRAY(
+               SELECT oid FROM pg_opclass WHERE opcname IN ('jsonb_ops', 'record_ops', 'range_ops', 'multirange_ops'))
           OR concat(indexprs, indpred) ~ (':inputcollid (' || array_to_string($1::oid[], '|') || ')\M'))
    ORDER BY indisunique DESC, 2)";
 
