@@ -43,7 +43,9 @@ def released(cluster, *words):
 def is_switched_by_the_release(trial, *method):
     # This view keeps an extension from its update, at which that release gives up.
     trial.cluster.psql(trial.primary, application.ODD, "DROP VIEW slow")
-    trial.fault("the release's upgrade", lambda: released(trial.cluster, "upgrade", "--to", NEW, *method, "--yes"))
+    # It would find today's playbooks, which lie above the inventory.
+    own = ("--playbook", str(release.built(COMMIT) / "site.yml"))
+    trial.fault("the release's upgrade", lambda: released(trial.cluster, "upgrade", "--to", NEW, *method, *own, "--yes"))
     assert upgrades.serving(trial.cluster) == {NEW} and not runs_todays(trial.cluster)
     trial.wait_for_writes()
 
