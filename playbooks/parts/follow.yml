@@ -17,6 +17,7 @@
           ansible.builtin.command:
             argv: >-
               {{ [cluster_facts_binary, 'site', 'follow', '--if-new', '--yes', '--json', '--facts', '-']
+              + (['--allow-other-sorting'] if allow_other_sorting | default(false) | bool else [])
               + (['--inventory'] | product(ansible_inventory_sources) | flatten) }}
             stdin: "{{ cluster_facts_machines | to_json }}"
           register: __follow_result

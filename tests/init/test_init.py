@@ -108,8 +108,11 @@ def test_options_only(place):
 
 def test_a_second_site_shares_the_secrets_and_is_named_by_the_first(place):
     south = ["--nodes", NODES_TEXT.replace("10.0.0.", "10.0.1."), "--vip", "10.0.1.180", "--follows", "north"]
-    place.init("north", *NEEDED)
+    place.init("north", *NEEDED, "--stack", "patroni")
+    for other in (("--pg-version", "16"), ("--stack", "pgpool")):
+        assert "must have the first one's" in place.init("south", *south, *other, code=USAGE).stderr
     place.init("south", *south)
+    assert place.hosts("south", "north/.vault-password")[0]["postgres1"]["pgmahout_stack"] == "patroni"
     password = "north/.vault-password"
     assert place.secrets("south", password) == place.secrets("north", password)
     assert place.hosts("south", password)[0]["postgres1"]["pgmahout_follows"] == "10.0.0.181, 10.0.0.182, 10.0.0.183"

@@ -140,16 +140,25 @@ def test_a_forced_promotion_during_a_partition(cluster):
     link(cluster, loss="100")
     for number in range(3):
         leader.psql(leader.primary(), "ledger", f"INSERT INTO ledger (run, id) VALUES ('cut off', {number})")
+    # As a copy leaves them whose primary is lost.
+    for host in follower.names:
+        cluster.on(host, "runuser", "-u", "postgres", "--", "sh", "-c", "echo {} >/var/lib/pgmahout/follower_fence.json")
     refused = once_allowed(follower, "site", "promote", "--yes")
     assert refused.code == REFUSED and "--allow-data-loss" in refused.said, refused.said
     said = " ".join(changed(follower, "site", "promote", "--allow-data-loss").said.split())
     assert "two writers" in said and "what was lost is unknown" in said, said
     is_healthy(follower)
+    # The old primary must stop although it can store no record.
+    old = leader.primary()
+    cluster.on(old, "chmod", "u-w", "/var/lib/pgmahout")
     link(cluster)
+    assert wait_for(lambda: not leader.primaries(), HANGS)
+    cluster.on(old, "chmod", "u+w", "/var/lib/pgmahout")
     assert wait_for(lambda: leader.status()["site"]["role"] == "held down" and not leader.primaries(), HANGS)
     cluster.lab("kill", *leader.names)
     cluster.lab("boot", *leader.names)
     assert not wait_for(leader.primaries, 15)
+    assert "held down" in once_allowed(leader, "site", "promote", "--yes").said
     said = " ".join(changed(leader, "site", "follow").said.split())
     losses = re.findall(r"(\w+) had (\d+) commits in \d+ bytes of WAL that the other site lacks, saved in ([^\s;]+)", said)
     assert losses, said

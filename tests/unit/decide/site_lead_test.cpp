@@ -42,6 +42,13 @@ TEST_CASE("only a takeover stops the other site") {
   }
 }
 
+TEST_CASE("a node with the WAL of a takeover does not go back to the site that it replaced") {
+  const auto own = wal_through({1, 21});
+  CHECK(decide::is_replaced(primary_with(wal_through({1, 2})), own));
+  CHECK_FALSE(decide::is_replaced(primary_with(wal_through({1, 21, 22})), own));
+  CHECK_FALSE(decide::is_replaced(primary_with(wal_through({1, 21, 41})), own));
+}
+
 TEST_CASE("more WAL is not all WAL") {
   CHECK(decide::has_all_of(wal_through({1, 2}), wal_through({1}, 100)));
   CHECK_FALSE(decide::has_all_of(wal_through({1, 2}), wal_through({1}, 101)));

@@ -24,6 +24,9 @@ struct Upgraded {
                                                     .archive_directory = "/wal",
                                                     .transaction = 900});
 
+  Upgraded() {
+    for (auto& report : reported.reports.nodes) report->agent_version = PGMAHOUT_VERSION;
+  }
   void open(UpgradeStage stage, bool online, int serving = 15) {
     for (auto& answer : answers)
       answer->record = {.serial = 4,
@@ -50,7 +53,7 @@ struct Upgraded {
 
 TEST_CASE("an upgrade runs the phases that are left") {
   Upgraded cluster;
-  CHECK(cluster.plan({.to = 17}).phases ==
+  CHECK(cluster.plan({.to = 17, .copies = true}).phases ==
         UpgradePhases{UpgradePhase::prepare, UpgradePhase::switch_over});
   CHECK(cluster.plan({.to = 17, .online = true}).phases.size() == 4);
   CHECK(cluster.plan({.phase = UpgradePhase::check, .to = 17}).phases.empty());
@@ -65,23 +68,29 @@ TEST_CASE("an upgrade runs the phases that are left") {
   CHECK(cluster.failed({.phase = UpgradePhase::switch_over}) == "upgrade.follows");
 }
 
-TEST_CASE("an offline upgrade links if every agent can, and its wait then ignores the data") {
+TEST_CASE("an offline upgrade links, so its wait ignores the data") {
   Upgraded cluster;
   const auto wait_of = [&](const decide::UpgradeWish& wish) {
     const auto steps = cluster.plan(wish).proposal.steps;
     const auto& text = steps.at(steps.size() - 2);
     return std::stoi(text.substr(text.find("about ") + 6));
   };
-  for (auto& answer : cluster.answers) {
-    answer->can_link = true;
-    answer->bytes = std::int64_t{1} << 40U;
-  }
+  for (auto& answer : cluster.answers) answer->bytes = std::int64_t{1} << 40U;
   CHECK(cluster.plan({.to = 17}).phases ==
         UpgradePhases{UpgradePhase::prepare, UpgradePhase::build, UpgradePhase::switch_over});
   CHECK(wait_of({.to = 17}) < 60);
   CHECK(wait_of({.to = 17, .copies = true}) > 3600);
-  cluster.answers[2]->can_link = false;
-  CHECK(wait_of({.to = 17}) > 3600);
+}
+
+TEST_CASE("nodes with an older pgmahout can end an upgrade, and prepare none") {
+  Upgraded cluster;
+  cluster.reported.node(2).agent_version = "0.3.0";
+  CHECK(cluster.failed({.to = 17}) == "upgrade.same_version");
+  cluster.open(UpgradeStage::preparing, false);
+  CHECK(cluster.failed({}) == "upgrade.same_version");
+  CHECK(cluster.failed({.phase = UpgradePhase::cancel}).empty());
+  cluster.open(UpgradeStage::prepared, false);
+  CHECK(cluster.failed({.phase = UpgradePhase::switch_over}).empty());
 }
 
 TEST_CASE("an upgrade names the obstacles of its way, from all nodes") {

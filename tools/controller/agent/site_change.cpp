@@ -50,6 +50,9 @@ model::Result<model::NodeWal> last_wal_of(const SiteCrew& crew, const SiteAnswer
   model::NodeWal last;
   for (std::size_t at = 0; at < answers.size(); ++at) {
     if (crew.nodes[at]->witness) continue;
+    if (answers[at].writes)
+      return std::unexpected(
+          model::Error{.what = "it still accepts writes", .node = crew.nodes[at]->name});
     if (!answers[at].reach)
       return std::unexpected(
           model::Error{.what = "the end of its WAL cannot be read", .node = crew.nodes[at]->name});

@@ -15,6 +15,7 @@
 #include "controller/ports/local/standard_terminal.hpp"
 #include "controller/ports/ssh/ssh_host_probe.hpp"
 #include "controller/report/made_inventory.hpp"
+#include "model/names.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
 
@@ -103,14 +104,15 @@ model::ExitCode print_made(const model::MadeInventory& made, bool json) {
                   .hint = "is its disk full?"}});
 }
 
-// A second site has the first one's version, and another name, for the sake of its backups.
+// A second site has the first one's version and manager, and another name, for the sake of its
+// backups.
 inventory::InitInput with_known_answers(const InitOptions& options, const act::FirstSite* first) {
   inventory::InitInput begun = options.input;
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
   if (first == nullptr) return begun;
-  if (begun.postgresql_version.empty())
-    begun.postgresql_version = std::to_string(first->cluster.postgresql.version.major_number);
+  begun.postgresql_version = std::to_string(first->cluster.postgresql.version.major_number);
+  begun.stack = model::name_of(first->cluster.stack);
   if (begun.cluster_name.empty()) begun.cluster_name = first->cluster.name + "-second";
   return begun;
 }
@@ -155,7 +157,16 @@ model::ExitCode init_beside(const InitOptions& options, const act::FirstSite* fi
 model::ExitCode init(const InitOptions& options) {
   if (options.follows.empty()) return init_beside(options, nullptr);
   const auto first = act::read_first_site(options.follows, options.vault_password_file);
-  return first ? init_beside(options, &*first) : refuse(first.error());
+  if (!first) return refuse(first.error());
+  const auto& given = options.input;
+  const auto known = with_known_answers(options, &*first);
+  if ((!given.postgresql_version.empty() && given.postgresql_version != known.postgresql_version) ||
+      (!given.stack.empty() && given.stack != known.stack))
+    return refuse({{.kind = model::ErrorKind::usage,
+                    .what = "a second site must have the first one's PostgreSQL " +
+                            known.postgresql_version + " and stack " + known.stack,
+                    .hint = "leave out --pg-version and --stack"}});
+  return init_beside(options, &*first);
 }
 
 void add_second_site_options(CLI::App& command, InitOptions& options) {

@@ -34,6 +34,7 @@ struct SiteOptions {
   OtherSiteOptions other;
   bool allow_data_loss = false;
   bool allow_slot_loss = false;
+  bool allow_other_sorting = false;
   bool if_new = false;
 };
 
@@ -43,6 +44,14 @@ model::Result<nlohmann::json> ask_site_node(Access& access, const model::Node& n
   const bool only_looks = request.step == "look" || request.step == "other";
   return agent::call(access.reach(), node, to_wire(request),
                      {access.clock(), only_looks ? kSiteLookTime : kSiteStepTime, stop});
+}
+
+model::Result<void> ask_each(Access& access, const std::vector<const model::Node*>& nodes,
+                             const char* step, const std::stop_token& stop) {
+  for (const auto* node : nodes)
+    if (const auto done = ask_site_node(access, *node, {.step = step}, stop); !done)
+      return std::unexpected(done.error());
+  return {};
 }
 
 // Without reports all nodes take part.
@@ -123,7 +132,7 @@ model::ExitCode site_switchover(const SiteOptions& options, Access& from) {
   const auto to = open_other_site(options.change.access, options.other);
   if (!to) return refuse(to.error());
   const ports::SignalStop stop;
-  const SitePair sites{from, **to, stop.token()};
+  const SitePair sites{from, **to, stop.token(), options.allow_other_sorting};
   return confirm_and_apply(
       options.change,
       {.proposal = propose_switchover_of(sites, options.allow_slot_loss),
@@ -168,16 +177,19 @@ std::string loss_of_follower(const model::Node& node, const nlohmann::json& answ
 
 // One copy at a time, to spare the other site's link.
 SiteResult make_nodes_follow(const SiteOptions& options, Access& access,
-                             const std::vector<const model::Node*>& nodes, const char* how,
+                             const std::vector<const model::Node*>& nodes, bool replaces,
                              const std::stop_token& stop) {
-  for (const char* step : {"pause", "hold-down"})
-    for (const auto* node : nodes)
-      if (const auto done = ask_site_node(access, *node, {.step = step}, stop); !done)
-        return std::unexpected(done.error());
+  auto ready = options.allow_other_sorting ? model::Result<void>{}
+                                           : ask_each(access, nodes, "compare", stop);
+  if (ready) ready = ask_each(access, nodes, "pause", stop);
+  if (ready) ready = ask_each(access, nodes, "hold-down", stop);
+  // All at the beginning: a command that is repeated has no primary here to say that it is empty.
+  if (ready && replaces) ready = ask_each(access, nodes, "give-way", stop);
+  if (!ready) return std::unexpected(ready.error());
   std::string losses;
   for (const auto* node : nodes) {
     print_step(options.change, "making " + node->name + " follow");
-    auto answer = ask_site_node(access, *node, {.step = how}, stop);
+    auto answer = ask_site_node(access, *node, {.step = "follow"}, stop);
     if (!answer) {
       answer.error().kind = model::ErrorKind::incomplete;
       answer.error().what += losses;
@@ -191,11 +203,12 @@ SiteResult make_nodes_follow(const SiteOptions& options, Access& access,
                                  (losses.empty() ? ", and had no commit that it lacks" : losses)};
 }
 
-bool has_no_tables(Access& access, const decide::Evidence& site, const std::stop_token& stop) {
-  if (site.primary == nullptr) return false;
+std::optional<bool> has_no_tables(Access& access, const decide::Evidence& site,
+                                  const std::stop_token& stop) {
+  if (site.primary == nullptr) return std::nullopt;
   const auto contents = agent::call(access.reach(), *site.primary, {{"operation", "contents"}},
                                     {access.clock(), kSiteSettleTime, stop});
-  return contents && model::field(*contents, "empty", false);
+  return contents ? std::optional(model::field(*contents, "empty", false)) : std::nullopt;
 }
 
 model::ExitCode site_follow(const SiteOptions& options, Access& access) {
@@ -203,14 +216,14 @@ model::ExitCode site_follow(const SiteOptions& options, Access& access) {
   const auto reports = access.poll(stop.token());
   const auto site = decide::gather(access.cluster(), reports);
   decide::FollowWish wish{.may_lose = options.allow_data_loss, .only_if_new = options.if_new};
-  const auto nodes = decide::nodes_to_follow(site, wish);
-  decide::OtherServers others;
-  if (!nodes.empty()) {
+  if (!decide::nodes_to_follow(site, wish).empty())
     wish.is_empty = has_no_tables(access, site, stop.token());
-    others = ask_about_other_site(access, reports, stop.token());
-  }
-  const char* how = wish.is_empty || wish.may_lose ? "replace" : "follow";
-  const auto follow = [&] { return make_nodes_follow(options, access, nodes, how, stop.token()); };
+  const auto nodes = decide::nodes_to_follow(site, wish);
+  const auto others =
+      nodes.empty() ? decide::OtherServers{} : ask_about_other_site(access, reports, stop.token());
+  const auto follow = [&] {
+    return make_nodes_follow(options, access, nodes, wish.replaces(), stop.token());
+  };
   return confirm_and_apply(
       options.change, {.proposal = decide::propose_following(site, others, wish),
                        .question = "Let " + access.cluster().name + " follow the other site?",
@@ -282,7 +295,10 @@ model::Proposal propose_switchover_of(const SitePair& sites, bool allow_slot_los
 }
 
 SiteResult switch_sites(const SitePair& sites, const ChangeOptions& options) {
-  const auto& [from, to, stop] = sites;
+  const auto& [from, to, stop, may_sort_otherwise] = sites;
+  if (!may_sort_otherwise)
+    if (const auto same = ask_each(to, crew_of(to, stop).nodes, "compare", stop); !same)
+      return std::unexpected(same.error());
   const auto change = [&sites, &options]() -> SiteResult {
     auto primary =
         agent::change_site(crew_of(sites.from, sites.stop), crew_of(sites.to, sites.stop),
@@ -323,6 +339,7 @@ void add_site(CLI::App& app, Action& action) {
   add_change_options(*command, options->change);
   add_other_site_options(*command, "--to", options->other);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_other_sorting_option(*command, options->allow_other_sorting);
   command->add_flag("--allow-data-loss", options->allow_data_loss,
                     "promote: without proof that all WAL has arrived. follow: although this site "
                     "has data of its own");

@@ -22,6 +22,7 @@ struct SitePair {
   Access& from;
   Access& to;
   std::stop_token stop;
+  bool may_sort_otherwise = false;
 };
 
 [[nodiscard]] model::Proposal propose_switchover_of(const SitePair& sites, bool allow_slot_loss);

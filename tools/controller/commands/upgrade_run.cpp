@@ -136,11 +136,8 @@ class UpgradeRun {
     auto task = playbook_task(options_.playbook, options_.change.access.load, access_.cluster());
     task.instead = playbook;
     task.words.insert(task.words.end(), {"-e", model::to_line(variables)});
-    const auto run =
-        run_with_progress(shell_, task, within(kUpgradePhaseTimeout), options_.change.json);
-    if (!run || (run->exit_status == 0 && !run->interrupted)) return model::without_value(run);
-    return std::unexpected(
-        exit_reason(playbook.empty() ? "site.yml" : "the preparation", *run, false));
+    return model::without_value(run_to_the_end(playbook.empty() ? "site.yml" : "the preparation",
+                                               task, stop_.token(), options_.change.json));
   }
 
   // pg_upgrade can judge only once it is installed.
@@ -334,7 +331,6 @@ class UpgradeRun {
 
   const UpgradeOptions& options_;
   Access& access_;
-  ports::MachineShell shell_;
   ports::SignalStop stop_;
   decide::UpgradeAnswers answers_;
   decide::UpgradePlan plan_;

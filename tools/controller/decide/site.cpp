@@ -225,7 +225,7 @@ model::Result<std::string> stopped_primary(const model::SiteRun& run) {
   const auto candidates = probed_where(run.nodes, starts_as_primary);
   if (candidates.empty())
     return refuse("no primary runs, and every node that holds data is a standby",
-                  "promote the one that received the most WAL (pg_ctl promote), then run again");
+                  "see the runbook NoPrimary, and run again when there is a primary");
   if (candidates.size() > 1)
     return refuse(fmt::format("no primary runs, and {} would each come up as one",
                               fmt::join(candidates, " and ")),
@@ -234,7 +234,7 @@ model::Result<std::string> stopped_primary(const model::SiteRun& run) {
   if (!last.fence.empty())
     return refuse(fmt::format("no primary runs, and {}, which was the last one, is fenced: {}",
                               last.name, last.fence),
-                  "bring the other nodes back first, or promote by hand, then run again");
+                  "bring the other nodes back first, or see the runbook NoPrimary");
   const auto is_ahead = [&](const ProbedNode& node) {
     return holds_data(node) && probed_timeline(node) > probed_timeline(last);
   };
@@ -242,7 +242,7 @@ model::Result<std::string> stopped_primary(const model::SiteRun& run) {
   return refuse(fmt::format("no primary runs, and {}, which would come up as one, is on an older "
                             "timeline than another node",
                             last.name),
-                "that node was promoted since: promote by hand, then run again");
+                "that node was promoted since: see the runbook NoPrimary");
 }
 
 model::Result<std::string> primary_of_run(const model::SiteRun& run, const SitePlan& plan) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/repositories.hpp"
 #include "settings/backup_target.hpp"
 
 namespace pgmahout::inventory {
@@ -24,12 +25,7 @@ model::Result<void> check_apart(const model::Cluster& original, const model::Clu
   if (!copy.vip.empty() && copy.vip == original.vip)
     return cannot_copy("both inventories have the virtual IP " + copy.vip,
                        "give the copy another pgmahout_vip");
-  const auto is_originals = [&](const std::string& target) {
-    return !target.empty() &&
-           (target == original.backup.target || target == original.second_repository.target);
-  };
-  if (copy.name == original.name &&
-      (is_originals(copy.backup.target) || is_originals(copy.second_repository.target)))
+  if (model::share_a_repository(copy, original))
     return cannot_copy("the copy would write into the original's repository",
                        "give it another pgmahout_cluster_name or pgmahout_backup_target");
   if (copy.postgresql.superuser_password.reveal() ==

@@ -53,6 +53,10 @@ bool is_superseded(const model::NodeWal& own, const model::SiteServer& other) {
          takeover_of(other) > last_takeover(own.history);
 }
 
+bool is_replaced(const model::SiteServer& other, const model::NodeWal& own) {
+  return other.reach->cluster == own.cluster && takeover_of(other) < last_takeover(own.history);
+}
+
 model::SiteRecord withdrawn(const std::optional<model::SiteRecord>& before,
                             const model::TimelineHistory& history) {
   auto record = before.value_or(model::SiteRecord{.taken = after_skip(history.timeline)});

@@ -23,6 +23,9 @@ namespace pgmahout::decide {
 /// Whether the other site has taken over from the site whose node has that WAL.
 [[nodiscard]] bool is_superseded(const model::NodeWal& own, const model::SiteServer& other);
 
+/// The reverse: this node's WAL has a takeover that the other site's server lacks.
+[[nodiscard]] bool is_replaced(const model::SiteServer& other, const model::NodeWal& own);
+
 /// The record of a node that a change of site has stopped. `before` is none if its site has led.
 [[nodiscard]] model::SiteRecord withdrawn(const std::optional<model::SiteRecord>& before,
                                           const model::TimelineHistory& history);

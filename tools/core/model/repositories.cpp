@@ -36,4 +36,13 @@ std::vector<Cluster> by_other_repository(const Cluster& cluster) {
   return {with_repositories_swapped(cluster)};
 }
 
+bool share_a_repository(const Cluster& one, const Cluster& other) {
+  const auto is_others = [&](const std::string& target) {
+    return !target.empty() &&
+           (target == other.backup.target || target == other.second_repository.target);
+  };
+  return one.name == other.name &&
+         (is_others(one.backup.target) || is_others(one.second_repository.target));
+}
+
 }  // namespace pgmahout::model

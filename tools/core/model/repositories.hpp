@@ -21,4 +21,7 @@ inline constexpr const char* kSecondBackupDatabase = "pgmahout_second_backup";
 /// The same without the one that `cluster` has as Cluster::backup: at most one.
 [[nodiscard]] std::vector<Cluster> by_other_repository(const Cluster& cluster);
 
+/// Whether the two would write their backups to the same place.
+[[nodiscard]] bool share_a_repository(const Cluster& one, const Cluster& other);
+
 }  // namespace pgmahout::model

@@ -42,7 +42,6 @@ void for_each_upgrade_fact(auto& facts, const auto& visit) {
   visit("bytes", facts.bytes);
   visit("databases", facts.databases);
   visit("relations", facts.relations);
-  visit("can_link", facts.can_link);
   visit("notes", facts.notes);
   visit("unlogged_bytes", facts.unlogged_bytes);
 }

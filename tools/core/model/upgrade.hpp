@@ -65,7 +65,6 @@ struct UpgradeFacts {
   std::string data_directory;  ///< of the serving version
   std::string archive_directory;
   std::int64_t transaction = 0;  ///< the next id; 0: its server does not answer
-  bool can_link = false;         ///< older agents cannot
   /// The following come from a check. Obstacles are listed by the id of their precondition.
   std::map<std::string, std::vector<std::string>> obstacles;
   std::vector<std::string> packages;  ///< of extensions, for the new version

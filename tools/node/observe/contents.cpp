@@ -24,11 +24,7 @@ constexpr const char* kAnyObjectOfUsers = R"(
 model::Result<std::vector<std::string>> ask_databases(ports::Sql& sql,
                                                       const ports::SqlTarget& server,
                                                       const ports::Deadline& deadline) {
-  const auto rows = ports::query(
-      sql, server,
-      {.text = "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
-               " ORDER BY datname"},
-      deadline);
+  const auto rows = ports::query(sql, server, {.text = kOpenDatabasesAndTemplates}, deadline);
   if (!rows) return std::unexpected(rows.error());
   return first_column(*rows);
 }

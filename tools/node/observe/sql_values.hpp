@@ -9,8 +9,10 @@
 
 namespace pgmahout::observe {
 
-/// A query for the databases that admit sessions. A session in a template would block CREATE
-/// DATABASE.
+/// A query for the databases that admit sessions.
+inline constexpr const char* kOpenDatabasesAndTemplates =
+    "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY datname";
+/// The same without the templates, because a session there would block CREATE DATABASE.
 inline constexpr const char* kOpenDatabases =
     "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND NOT "
     "datistemplate ORDER BY 1";

@@ -70,7 +70,8 @@ model::Result<std::string> tell_first_site(const FirstSite& first,
   auto done = ports::write_file(path, file.content);
   if (done)
     return "added " + path.string() +
-           "; run bootstrap with that inventory first, so that it admits this site";
+           "; run bootstrap with that inventory first, so that it admits this site. List your "
+           "clients' networks in pgmahout_client_networks of both";
   done.error().kind = model::ErrorKind::incomplete;
   done.error().hint = "set pgmahout_followed_by there to the addresses of this site's servers";
   return std::unexpected(done.error());

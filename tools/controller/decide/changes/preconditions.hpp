@@ -45,9 +45,11 @@ void require_same_sorting(const Evidence& evidence, const model::Node* node,
 [[nodiscard]] model::Precondition others_stream(
     const Evidence& evidence, const std::function<bool(const model::Node&)>& is_excused = {});
 [[nodiscard]] model::Precondition candidate_exists(const model::Node* candidate);
+/// As much as a switchover allows a standby to be behind.
+inline constexpr std::int64_t kNearBytes = std::int64_t{16} << 20U;
 [[nodiscard]] model::Precondition candidate_is_near(const Evidence& evidence,
                                                     const model::Node& candidate,
-                                                    std::int64_t lag_bytes);
+                                                    std::int64_t lag_bytes = kNearBytes);
 [[nodiscard]] model::Precondition no_node_is_fenced(const Evidence& evidence);
 [[nodiscard]] model::Precondition all_are_guarded(const Evidence& evidence);
 [[nodiscard]] model::Precondition leader_has_quorum(const Evidence& evidence);

@@ -11,8 +11,6 @@ namespace pgmahout::decide {
 
 namespace {
 
-constexpr std::int64_t kRebootLagBytes = std::int64_t{16} << 20U;
-
 using RebootOrder = std::vector<const model::Node*>;
 
 RebootOrder reboot_order(const Evidence& evidence, const RebootRequest& request) {
@@ -64,7 +62,7 @@ std::vector<model::Precondition> can_spare_a_node(const Evidence& evidence) {
       manager_agrees(evidence),     not_paused(evidence),      no_failover_at_work(evidence)};
   for (const model::Node& node : evidence.cluster.backends())
     if (evidence.primary != &node && evidence.streams(node))
-      conditions.push_back(candidate_is_near(evidence, node, kRebootLagBytes));
+      conditions.push_back(candidate_is_near(evidence, node));
   return conditions;
 }
 

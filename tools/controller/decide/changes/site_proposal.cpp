@@ -6,6 +6,7 @@
 #include "controller/decide/changes/preconditions.hpp"
 #include "decide/site_lead.hpp"
 #include "decide/status/site_status.hpp"
+#include "model/repositories.hpp"
 
 namespace pgmahout::decide {
 
@@ -64,8 +65,8 @@ model::Precondition none_is_down(const Evidence& evidence) {
   const auto down = evidence.nodes_where([](const Evidence& each, const model::Node& node) {
     return has_site_record(each, node) && each.report(node)->site->record->is_down;
   });
-  return holds_unless("site.follows", down.empty() ? "" : listed(down, "is", "are") + " held down",
-                      {}, "run pgmahout site follow there first");
+  return holds_unless("site.not_down",
+                      down.empty() ? "" : listed(down, "is", "are") + " held down");
 }
 
 const model::SiteServer* other_primary(const OtherServers& others) {
@@ -93,7 +94,7 @@ bool is_new_follower(const Evidence& site) {
 
 std::string why_not_give_way(const Evidence& site, const model::SiteServer& other,
                              const FollowWish& wish) {
-  if (wish.may_lose || wish.is_empty || site_follows(site)) return "";
+  if (wish.replaces() || site_follows(site)) return "";
   if (site.primary == nullptr) return "it has no primary that could say what it holds";
   if (is_superseded(reach_of_primary(site), other)) return "";
   return site.primary->name + " has tables, and accepts writes";
@@ -108,8 +109,8 @@ std::string why_no_pair(const model::Cluster& one, const model::Cluster& other) 
   if (one.postgresql.version.major_number != other.postgresql.version.major_number ||
       one.postgresql.port != other.postgresql.port)
     return "their versions of PostgreSQL, or its ports, differ";
-  if (one.backup.wanted() && one.name == other.name && one.backup.target == other.backup.target)
-    return "both have the same name and the same pgmahout_backup_target";
+  if (model::share_a_repository(one, other))
+    return "both have the same name and a backup target in common";
   return "";
 }
 
@@ -136,7 +137,7 @@ model::Proposal propose_site_switchover(const Evidence& from, const Evidence& to
   proposal.from = from.primary->name;
   if (!has_begun_site_change(from)) checks.push_back(others_stream(from));
   checks.push_back(none_is_down(to));
-  if (checks.back().holds) checks.back() = holds_unless("site.follows", why_not_near(to));
+  if (checks.back().holds) checks.push_back(holds_unless("site.follows", why_not_near(to)));
   checks.push_back(no_slot_stays(*from.server(*from.primary), allow_slot_loss));
   return proposal;
 }
@@ -156,6 +157,7 @@ model::Proposal propose_site_promotion(const Evidence& site, const OtherServers&
       holds_unless("site.other_is_silent", writer == nullptr ? "" : writer->address + " does")};
   proposal.steps = {"promote the node with the most WAL; the other nodes become its standbys"};
   if (!may_lose) {
+    proposal.preconditions.push_back(none_is_down(site));
     proposal.steps.insert(
         proposal.steps.begin(),
         "see that the other site's primary was shut down, and all its WAL is here");
@@ -178,7 +180,9 @@ model::Proposal propose_site_promotion(const Evidence& site, const OtherServers&
 // The primary comes first, so that no commit is left waiting for standbys that have stopped.
 std::vector<const model::Node*> nodes_to_follow(const Evidence& site, const FollowWish& wish) {
   std::vector<const model::Node*> nodes;
-  if (wish.only_if_new && !site_follows(site) && !is_new_follower(site)) return nodes;
+  // A major upgrade begins a new history, in which a second site that leads has never taken over.
+  const bool is_new = is_new_follower(site) && wish.is_empty != false;
+  if (wish.only_if_new && !site_follows(site) && !is_new) return nodes;
   for (const auto& node : site.cluster.nodes) {
     const auto* report = site.report(node);
     const bool follows = has_site_record(site, node) && !report->site->record->is_down;

@@ -18,9 +18,12 @@ using OtherServers = model::Result<std::vector<model::SiteServer>>;
                                                      const OtherServers& others, bool may_lose);
 
 struct FollowWish {
-  bool is_empty = false;  ///< this site's primary has no tables
+  std::optional<bool> is_empty;  ///< this site's primary has no tables; empty: not known
   bool may_lose = false;
   bool only_if_new = false;
+
+  /// Whether data of another cluster are thrown away.
+  [[nodiscard]] bool replaces() const { return may_lose || is_empty == true; }
 };
 
 /// The nodes that `pgmahout site follow` works on.

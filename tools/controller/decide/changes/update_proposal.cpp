@@ -24,8 +24,6 @@ using model::Precondition;
 using PackageNames = std::vector<std::string>;
 
 constexpr const char* kOwnPackage = "pgmahout-node";
-// As much as a switchover allows a standby to be behind.
-constexpr std::int64_t kUpdateLagBytes = std::int64_t{16} << 20U;
 // Room for the other files that apt and dpkg write.
 constexpr std::int64_t kSpareKb = 50LL * 1024;
 
@@ -288,7 +286,7 @@ Precondition no_standby_lags(const UpdateSituation& situation) {
   const auto& evidence = situation.evidence;
   for (const Node& node : situation.request.cluster.backends()) {
     if (evidence.primary == &node || !evidence.streams(node)) continue;
-    if (auto near = candidate_is_near(evidence, node, kUpdateLagBytes); !near.holds) return near;
+    if (auto near = candidate_is_near(evidence, node); !near.holds) return near;
   }
   return holds_unless("candidate.near", "", {.node = "every standby"});
 }

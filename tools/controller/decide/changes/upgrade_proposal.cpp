@@ -194,6 +194,16 @@ class UpgradePlanner {
     return is_done ? Phases{} : Phases{wish_.phase};
   }
 
+  // The new version's files call programs that an older pgmahout lacks.
+  [[nodiscard]] model::Precondition nodes_have_our_version() const {
+    const auto others = evidence_.nodes_where([](const Evidence& each, const model::Node& node) {
+      return each.report(node) != nullptr && each.report(node)->agent_version != PGMAHOUT_VERSION;
+    });
+    return holds_unless("upgrade.same_version",
+                        others.empty() ? "" : listed(others, "has", "have") + " another one", {},
+                        is_open_ ? "pgmahout upgrade cancel, which also updates them" : "");
+  }
+
   // The offline way back must work when the new version does not.
   void add_conditions(const std::vector<UpgradePhase>& phases,
                       std::vector<model::Precondition>& all) const {
@@ -206,6 +216,7 @@ class UpgradePlanner {
     const auto add = [&](PreconditionId rule, const std::string& next = "") {
       all.push_back(holds_unless(rule, found(rule), {}, next));
     };
+    if (record_.stage == UpgradeStage::preparing) all.push_back(nodes_have_our_version());
     for (const auto rule : kObstaclesOfBothWays) add(rule);
     if (record_.stage == UpgradeStage::prepared) add("upgrade.pg_upgrade");
     if (!wish_.allow_slot_loss && (is_a_switch(phase) || phase == UpgradePhase::check))
@@ -360,9 +371,7 @@ std::optional<UpgradeRecord> wanted_upgrade(const UpgradeWish& wish,
       .leaving = now.serving,
       .port = wish.port == 0 ? kPortBeside : wish.port,
       .online = wish.online,
-      .links =
-          !wish.online && !wish.copies &&
-          std::ranges::all_of(answers, [](const auto& each) { return !each || each->can_link; }),
+      .links = !wish.online && !wish.copies,
       .data_directory = wish.data_directory.empty()
                             ? path_for_version(now.data_directory, now.serving, wish.to)
                             : wish.data_directory,

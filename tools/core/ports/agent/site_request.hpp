@@ -6,10 +6,11 @@ namespace pgmahout::agent {
 
 /// One step of a change of site; see node/act/sites/site_steps.hpp.
 struct SiteRequest {
-  /// - look, pause, resume, withdraw, hold-down, stand-by, take-over: answered with a SiteAnswer;
+  /// - look, compare, pause, resume, withdraw, hold-down, give-way, stand-by, take-over: answered
+  /// with a SiteAnswer;
   /// - other: answered with {"servers":[SiteServer ...]};
   /// - prove: refused unless the other site has stopped for good, and this node has all its WAL;
-  /// - follow, replace: answered with {"lost_bytes","lost_transactions","kept"}.
+  /// - follow: answered with {"lost_bytes","lost_transactions","kept"}.
   std::string step;
   std::string change;                  ///< for "stand-by" and "take-over"
   std::optional<nlohmann::json> goal;  ///< for "take-over": a NodeWal

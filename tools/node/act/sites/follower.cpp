@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "decide/refuse.hpp"
 #include "decide/site_lead.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/long_work.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
 #include "node/act/replication/repoint.hpp"
 #include "node/act/sites/follower_view.hpp"
 #include "node/act/sites/site_record.hpp"
@@ -45,6 +47,19 @@ model::Result<rejoin::Outcome> rejoin_other_site(const Context& context,
   return rejoin::run(view.context(), {.primary = view.primary(),
                                       .primary_keeps_standbys = primary.has_standbys,
                                       .on_progress = [](const clone::Progress&) {}});
+}
+
+// A copy is made beside the old data, so only a rewind leaves them half changed.
+model::Result<void> give_rejoin_up(const Context& context) {
+  const FollowerView view(context);
+  const auto fence = read_fence(view.context());
+  if (!fence || !*fence) return model::without_value(fence);
+  const auto rewind = rejoin::find_cut_off_rewind(view.context());
+  const auto control = context.server.control_data(context.deadline);
+  if ((*fence)->gives_way || !rewind || *rewind || !control || !control->was_standby)
+    return decide::refuse("a rewind or a copy of its data is unfinished",
+                          "it goes on when the other site has a primary again");
+  return context.store.remove(model::kFollowerFenceRecord);
 }
 
 Follower::Follower(const Context& context, SiteWatch& watch)
@@ -119,12 +134,22 @@ model::Result<void> Follower::join(const model::SiteRecord& record, const model:
       steady, {.primary = primary, .by_hand = true, .on_progress = [](const clone::Progress&) {}}));
 }
 
+// A node confirms commits for the new primary of its own site before its record says so.
+bool Follower::is_replaced(const model::SiteServer& primary, const model::SiteServer& own) const {
+  const auto reach = own.reach ? own.reach : reach_on_disk(context_);
+  return reach && decide::is_replaced(primary, *reach);
+}
+
 void Follower::keep_following(const model::SiteRecord& record, const model::SiteServer& own) {
   const auto others = watch_.other_site();
   if (others.empty()) return;  // until the first look has ended
   const auto* primary = decide::site_primary(others);
-  if (primary != nullptr && !decide::may_follow(record, *primary)) primary = nullptr;
-  const bool is_behind = primary != nullptr && own.replayed < primary->reach->end;
+  if (primary != nullptr && (!decide::may_follow(record, *primary) || is_replaced(*primary, own)))
+    primary = nullptr;
+  const bool is_other_cluster =
+      primary != nullptr && own.reach && own.reach->cluster != primary->reach->cluster;
+  const bool is_behind =
+      primary != nullptr && !is_other_cluster && own.replayed < primary->reach->end;
   if (!is_behind || context_.self.is_delayed()) replay_.restart();
   const bool stands_still = replay_.poll(own.replayed, now()) > kFollowerStandstill;
   const bool is_astray = primary != nullptr && own.sender != primary->address;
@@ -170,8 +195,16 @@ model::Result<void> Follower::repair(const model::SiteRecord& record,
             note_fence(view.context(), {.reason = "its replay stands still", .is_stuck = true});
         !done)
       return done;
-  if (primary != nullptr) return model::without_value(rejoin_other_site(context_, *primary));
-  return start_server(view.context());
+  if (primary == nullptr) {
+    const auto done = give_rejoin_up(within(context_, kJoinTimeout));
+    return done ? start_server(view.context()) : done;
+  }
+  auto done = model::without_value(rejoin_other_site(context_, *primary));
+  // It can still serve what it has, as after a major upgrade of the other site.
+  if (!done && done.error().kind == model::ErrorKind::refused && !context_.server.postmaster() &&
+      !read_fence(view.context()).value_or(Fence{}))
+    std::ignore = start_server(view.context());
+  return done;
 }
 
 // A site that was stopped may be asked to lead again. Its standbys then lack the last WAL, which

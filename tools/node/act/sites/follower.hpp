@@ -12,6 +12,11 @@ namespace pgmahout::act::sites {
 [[nodiscard]] model::Result<rejoin::Outcome> rejoin_other_site(const Context& context,
                                                                const model::SiteServer& primary);
 
+/// A rejoin that has lost its primary leaves the follower's server fenced. This lifts that fence if
+/// the data are still those of a standby. Error refused: they are not. The caller has the server's
+/// lock.
+[[nodiscard]] model::Result<void> give_rejoin_up(const Context& context);
+
 /// The work of pgmahout-heal while the other site leads. It keeps the node's server streaming from
 /// there, until a node of its own site has taken over.
 class Follower {
@@ -29,6 +34,8 @@ class Follower {
   [[nodiscard]] bool is_its_turn(const std::vector<model::SiteServer>& peers);
   [[nodiscard]] model::Result<void> join(const model::SiteRecord& record,
                                          const model::Node& primary);
+  [[nodiscard]] bool is_replaced(const model::SiteServer& primary,
+                                 const model::SiteServer& own) const;
   void keep_following(const model::SiteRecord& record, const model::SiteServer& own);
   [[nodiscard]] model::Result<void> repair(const model::SiteRecord& record,
                                            const model::SiteServer* primary, Cure cure);

@@ -57,14 +57,15 @@ model::TimelineHistory own_history(const Context& context) {
   return reach_on_disk(context).value_or(model::NodeWal{}).history;
 }
 
+Fence held_for_other_site() {
+  return {.reason = model::kOtherSiteLeads, .operation = kSiteOperation, .held = true};
+}
+
 // The record comes first: it closes the gate.
 Done stop_for_other_site(const Context& context, const model::SiteRecord& record,
                          ports::StopMode mode) {
   auto done = write_record(context, record);
-  if (done)
-    done = model::without_value(
-        fence(context,
-              {.reason = model::kOtherSiteLeads, .operation = kSiteOperation, .held = true}, mode));
+  if (done) done = model::without_value(fence(context, held_for_other_site(), mode));
   if (done)
     done = model::without_value(pause(context, model::kByOtherSite, model::kOtherSiteLeads));
   return done && context.self.has_server() ? unskip_timelines(context) : done;
@@ -73,8 +74,9 @@ Done stop_for_other_site(const Context& context, const model::SiteRecord& record
 // An interrupted step may have left the record, and the node's own server running.
 bool is_withdrawn(const Context& context) {
   if (!read_record(context) || check_not_held(context)) return false;
-  return !context.server.postmaster() || FollowerView(context).context().server.service_state(
-                                             context.deadline) != model::ServiceState::stopped;
+  if (!context.server.postmaster()) return true;
+  const auto follower = FollowerView(context).context().server.service_state(context.deadline);
+  return follower == model::ServiceState::running || follower == model::ServiceState::changing;
 }
 
 void note_takeover(const Context& context, const decide::Takeover& order,
@@ -132,14 +134,18 @@ Done empty_archive(const Context& context) {
   return {};
 }
 
-Done give_way(const Context& context, const model::SiteServer& primary, bool replaces) {
-  const auto own = reach_on_disk(context);
-  if (own && (!replaces || own->cluster == primary.reach->cluster)) return {};
-  const FollowerView view(context, primary.address);
-  auto done = check_sorts_like(view.context(), view.primary());
-  if (done) done = empty_archive(context);
+Done mark_for_copy(const Context& context) {
+  const auto done = empty_archive(context);
   if (!done) return done;
-  return note_fence(view.context(), {.reason = "it gets the other site's data", .gives_way = true});
+  return note_fence(FollowerView(context).context(),
+                    {.reason = "it gets the other site's data", .gives_way = true});
+}
+
+model::Result<model::SiteServer> primary_to_follow(const Context& context) {
+  if (!read_record(context)) return decide::refuse("it was not withdrawn", "run the command again");
+  const auto others = ask_other_site(context);
+  if (const auto* primary = decide::site_primary(others)) return *primary;
+  return decide::refuse("it sees no primary at the other site", "run the command again");
 }
 
 }  // namespace
@@ -154,6 +160,17 @@ model::SiteAnswer look(const Context& context) {
   // A server that has just started has not replayed all that it has.
   if (auto on_disk = answer.writes ? server.reach : reach_on_disk(context)) answer.reach = *on_disk;
   return answer;
+}
+
+Done compare_sorting(const Context& context) {
+  if (context.self.witness) return {};
+  const auto others = ask_other_site(context);
+  const auto* primary = decide::site_primary(others);
+  if (primary == nullptr) return {};
+  const FollowerView view(context, primary->address);
+  auto done = check_sorts_like(view.context(), view.primary());
+  if (!done) done.error().node = context.self.name;
+  return done;
 }
 
 Done pause_for_change(const Context& context) {
@@ -186,10 +203,14 @@ Done withdraw(const Context& asked) {
 Done hold_down(const Context& asked, const std::string& why) {
   const Context context = uninterrupted(asked, kSiteStepTimeout);
   const auto lock = take_lock(context, SiteLock::role);
-  if (!lock) return std::unexpected(lock.error());
   auto record = decide::withdrawn(read_record(context), own_history(context));
   record.is_down = true;
-  const auto done = stop_for_other_site(context, record, ports::StopMode::immediate);
+  const auto done = lock ? stop_for_other_site(context, record, ports::StopMode::immediate)
+                         : model::without_value(lock);
+  // A disk that takes no record must not leave a second primary running.
+  if (!done && context.server.postmaster())
+    std::ignore = fence(uninterrupted(asked, kSiteStepTimeout), held_for_other_site(),
+                        ports::StopMode::immediate);
   Journal(context, kSiteOperation).note({{"fenced", why}});
   return done;
 }
@@ -230,11 +251,9 @@ Done take_over(const Context& asked, const decide::Takeover& order) {
   const auto server = take_lock(context, SiteLock::server);
   if (!server) return std::unexpected(server.error());
   const auto record = read_record(context);
-  const FollowerView view(context);
-  if (record && read_fence(view.context()).value_or(Fence{}))
-    return decide::refuse("a rewind or a copy of its data is unfinished", "");
-  if (record)
-    if (auto done = stop_server(view.context()); !done) return done;
+  auto stopped = record ? give_rejoin_up(context) : Done{};
+  if (stopped && record) stopped = stop_server(FollowerView(context).context());
+  if (!stopped) return stopped;
   const auto own = reach_on_disk(context);
   if (!own) return std::unexpected(own.error());
   const auto timeline = decide::may_take_over(record, *own, order);
@@ -243,19 +262,25 @@ Done take_over(const Context& asked, const decide::Takeover& order) {
   return done ? end_pause(uninterrupted(context, kSiteStepTimeout)) : done;
 }
 
-model::Result<rejoin::Outcome> follow(const Context& context, bool replaces) {
+Done give_way(const Context& context) {
+  if (context.self.witness) return {};
   const auto lock = take_lock(context, SiteLock::server);
   if (!lock) return std::unexpected(lock.error());
-  const auto record = read_record(context);
-  const auto others = ask_other_site(context);
-  const auto* primary = decide::site_primary(others);
-  if (!record || primary == nullptr)
-    return decide::refuse(record ? "it sees no primary at the other site" : "it was not withdrawn",
-                          "run the command again");
-  auto done = context.self.witness ? Done{} : give_way(context, *primary, replaces);
+  const auto primary = primary_to_follow(context);
+  if (!primary) return std::unexpected(primary.error());
+  const auto own = reach_on_disk(context);
+  return own && own->cluster == primary->reach->cluster ? Done{} : mark_for_copy(context);
+}
+
+model::Result<rejoin::Outcome> follow(const Context& context) {
+  const auto lock = take_lock(context, SiteLock::server);
+  if (!lock) return std::unexpected(lock.error());
+  const auto record = read_record(context).value_or(model::SiteRecord{});
+  const auto primary = primary_to_follow(context);
+  if (!primary) return std::unexpected(primary.error());
+  auto done = context.self.witness || reach_on_disk(context) ? Done{} : mark_for_copy(context);
   if (done)
-    done =
-        replace_record(context, *record, decide::having_seen({.taken = record->taken}, *primary));
+    done = replace_record(context, record, decide::having_seen({.taken = record.taken}, *primary));
   if (!done) return std::unexpected(done.error());
   if (context.self.witness) return rejoin::Outcome{};
   rejoin::forget_copy_as_stuck(context);

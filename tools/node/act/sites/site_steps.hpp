@@ -9,6 +9,10 @@ namespace pgmahout::act::sites {
 
 [[nodiscard]] model::SiteAnswer look(const Context& context);
 
+/// Error refused: this node may sort text differently from the other site's primary, if that
+/// answers.
+[[nodiscard]] model::Result<void> compare_sorting(const Context& context);
+
 /// Pauses automatic failover, and makes a checkpoint, so that the stop is quick.
 [[nodiscard]] model::Result<void> pause_for_change(const Context& context);
 
@@ -31,8 +35,10 @@ namespace pgmahout::act::sites {
 /// Makes this node the primary of its site. The other nodes join it by themselves.
 [[nodiscard]] model::Result<void> take_over(const Context& context, const decide::Takeover& order);
 
+/// Lets follow() throw the data of a withdrawn node away, if they are of another cluster.
+[[nodiscard]] model::Result<void> give_way(const Context& context);
+
 /// Makes a withdrawn node a standby of the other site's primary, and saves the WAL that it loses.
-/// With `replaces`, data of another cluster are thrown away.
-[[nodiscard]] model::Result<rejoin::Outcome> follow(const Context& context, bool replaces);
+[[nodiscard]] model::Result<rejoin::Outcome> follow(const Context& context);
 
 }  // namespace pgmahout::act::sites

@@ -60,9 +60,8 @@ model::Result<std::int64_t> ask_next_transaction(const Context& context) {
 }
 
 model::Result<std::vector<std::string>> databases_of(const Context& context, bool with_templates) {
-  return ask_column(context, {"SELECT datname FROM pg_database WHERE datallowconn"
-                              " AND datconnlimit <> -2 AND ($1 OR NOT datistemplate) ORDER BY 1",
-                              {with_templates ? "t" : "f"}});
+  return ask_column(context, {.text = with_templates ? observe::kOpenDatabasesAndTemplates
+                                                     : observe::kOpenDatabases});
 }
 
 Done in_each_database(const Context& context, const InDatabase& work, bool with_templates) {

@@ -287,8 +287,7 @@ model::Result<model::UpgradeFacts> look(const Context& context) {
                              .serving = major_of(context),
                              .data_directory = postgresql.data_directory,
                              .archive_directory = postgresql.archive_directory,
-                             .transaction = next.value_or(0),
-                             .can_link = true};
+                             .transaction = next.value_or(0)};
 }
 
 model::Result<model::UpgradeFacts> check(const Context& context, const Record& wanted) {
