@@ -5,6 +5,7 @@ package source, with all that it recommends.
 """
 
 import contextlib
+import shutil
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -105,3 +106,16 @@ def test_switchover_by_name(machine):
     """A playbook of every day, too."""
     type_there(machine, "env", "ANSIBLE_VAULT_PASSWORD_FILE=/root/empty/mine/.vault-password", "ansible-playbook",
                "pgmahout.cluster.switchover", "-i", "mine", "-e", "to=postgres2")
+
+
+def test_the_collection_from_a_clone_builds_the_cluster_anew(machine):
+    """The package's own playbooks are gone then. It gives only the command, and the package for the nodes."""
+    play = ("env", "ANSIBLE_VAULT_PASSWORD_FILE=/root/empty/mine/.vault-password", "ansible-playbook", "-i", "mine")
+    type_there(machine, *play, "pgmahout.cluster.uninstall", "-e", "destroy=pgmahout")
+    run("ansible-galaxy", "collection", "install", "--no-deps", f"git+file://{ROOT}", "-p", machine / "root/.ansible/collections")
+    (packaged,) = machine.glob("usr/share/ansible/collections/ansible_collections/pgmahout")
+    (for_nodes,) = machine.glob("usr/share/**/pgmahout-node*.deb")
+    shutil.copy(for_nodes, machine / "root/node.deb")
+    shutil.rmtree(packaged)
+    type_there(machine, *play, "pgmahout.cluster.site", "-e", "pgmahout_command=/usr/bin/pgmahout", "-e", "pgmahout_package=/root/node.deb")
+    type_there(machine, "pgmahout", "verify", "-i", "mine")
