@@ -80,7 +80,7 @@ def await_agents(cluster, hosts=None):
 
 
 def serving(cluster):
-    return set(cluster.everywhere(lambda host: cluster.sql(host, "SHOW server_version_num")[:2]))
+    return set(cluster.everywhere(lambda host: cluster.sql(host, "SHOW server_version_num")[:2], cluster.servers))
 
 
 def findings(cluster):
@@ -92,7 +92,7 @@ def identifier(cluster):
 
 
 def leaves_nothing_of(cluster, version):
-    find = (f"find /etc /var/lib/pgmahout /data1/pgsql -name 'pgmahout-upgrade*' -o -path '*/pgmahout/upgrade'"
+    find = (f"find /etc /var/lib/pgmahout $(ls -d /data1/pgsql 2>/dev/null) -name 'pgmahout-upgrade*' -o -path '*/pgmahout/upgrade'"
             f" -o -name upgrade.json -o -name 'postgresql@{version}*' -o -path /etc/postgresql/{version}"
             f" -o -path '/data1/pgsql/{version}/*' ! -name archive")
     left = cluster.everywhere(lambda host: cluster.on(host, "sh", "-c", find))

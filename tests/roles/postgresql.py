@@ -23,7 +23,7 @@ PROBE = {"data": {"state": "cluster", "standby": True}, "server": {"in_recovery"
 FOUND = {
     "cluster_facts_result": {"msg": {"cluster": CLUSTER, "users": [], "databases": [], "extensions": [],
                                      "hosts": {name: {"layout": LAYOUT, "files": []} for name in ("p1", "p2")}}},
-    "cluster_state_primary": "p1", "cluster_state_exists": True, "cluster_state_is_bare": False,
+    "cluster_state_primary": "p1", "cluster_state_exists": True, "cluster_state_is_bare": False, "cluster_state_follows": False,
     "cluster_state_files_known": {"/none": {"owner": "postgres", "mode": "0750"},
                                   "/none/archive": {"owner": "postgres", "mode": "0700"}},
 }
