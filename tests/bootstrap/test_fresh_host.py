@@ -114,7 +114,7 @@ def test_the_collection_from_a_clone_builds_the_cluster_anew(machine):
     type_there(machine, *play, "pgmahout.cluster.uninstall", "-e", "destroy=pgmahout")
     run("ansible-galaxy", "collection", "install", "--no-deps", f"git+file://{ROOT}", "-p", machine / "root/.ansible/collections")
     (packaged,) = machine.glob("usr/share/ansible/collections/ansible_collections/pgmahout")
-    (for_nodes,) = machine.glob("usr/share/**/pgmahout-node*.deb")
+    (for_nodes,) = machine.glob("usr/lib/pgmahout/pgmahout-node*.deb")
     shutil.copy(for_nodes, machine / "root/node.deb")
     shutil.rmtree(packaged)
     type_there(machine, *play, "pgmahout.cluster.site", "-e", "pgmahout_command=/usr/bin/pgmahout", "-e", "pgmahout_package=/root/node.deb")
