@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 #include <sys/resource.h>
 
+#include <atomic>
 #include <filesystem>
 #include <set>
 #include <string>
@@ -99,6 +100,24 @@ TEST_CASE("a record is removed only as long as it is the one that was read") {
   CHECK(store.remove_if("fence.json", "one").value_or(false));
   ports::FileStore missing(directory.path() / "missing");
   CHECK_FALSE(missing.remove_if("fence.json", "one").has_value());
+}
+
+TEST_CASE("a replacement that is under way does not bring a removed record back") {
+  const pgmahout::test::TemporaryDirectory directory;
+  ports::FileStore store(directory.path());
+  const auto draft = directory.path() / ".fence.json.new";
+  for (int round = 0; round < 50; ++round) {
+    REQUIRE(store.write("fence.json", "one"));
+    std::atomic<bool> has_ended = false;
+    std::thread replacing([&] {
+      std::ignore = store.replace_if("fence.json", "one", "two");
+      has_ended = true;
+    });
+    while (!has_ended && !std::filesystem::exists(draft)) std::this_thread::yield();
+    CHECK(store.remove("fence.json"));
+    replacing.join();
+    REQUIRE_FALSE(store.read("fence.json")->has_value());
+  }
 }
 
 TEST_CASE("a line that a crash truncated damages no other line") {

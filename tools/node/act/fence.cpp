@@ -40,7 +40,7 @@ model::Result<bool> write_record(const Context& context, Fence fence) {
   const auto before = context.store.exchange(model::kFenceRecord, to_text(fence));
   if (!before) return std::unexpected(before.error());
   if (fence.isolated && is_kept_down(*before))
-    if (auto done = context.store.write(model::kFenceRecord, **before); !done)
+    if (auto done = context.store.exchange(model::kFenceRecord, **before); !done)
       return std::unexpected(done.error());
   return *before && !model::parse_fence(**before).isolated;
 }

@@ -75,7 +75,7 @@ model::Result<void> FileStore::append(const std::string& name, std::string_view 
   const FileDescriptor file(
       open(path.c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0600));
   if (!file.is_open()) return std::unexpected(cannot("open", path));
-  struct stat before{};
+  struct stat before {};
   if (fstat(file.get(), &before) != 0) return std::unexpected(cannot("stat", path));
   const std::string whole = (ends_torn(file) ? "\n" : "") + std::string(line) + "\n";
   const ssize_t written = ::write(file.get(), whole.data(), whole.size());
@@ -87,8 +87,14 @@ model::Result<void> FileStore::append(const std::string& name, std::string_view 
   return before.st_size > 0 ? model::Result<void>{} : sync_directory(directory_);
 }
 
+// It waits for a replacement that is under way, which would bring the record back. The lock is not
+// held for the fsync, because a fence may be waiting for it.
 model::Result<void> FileStore::remove(const std::string& name) {
-  if (auto done = remove_tree(directory_ / name); !done) return done;
+  const auto unlink_in_turn = [&] {
+    const auto held = lock(directory_);
+    return remove_tree(directory_ / name);
+  };
+  if (auto done = unlink_in_turn(); !done) return done;
   return sync_directory(directory_);
 }
 
@@ -110,7 +116,9 @@ model::Result<bool> FileStore::remove_if(const std::string& name, std::string_vi
   if (!standing) return std::unexpected(standing.error());
   if (!*standing) return true;
   if (**standing != content) return false;
-  if (auto done = remove(name); !done) return std::unexpected(done.error());
+  auto done = remove_tree(directory_ / name);
+  if (done) done = sync_directory(directory_);
+  if (!done) return std::unexpected(done.error());
   return true;
 }
 

@@ -16,7 +16,8 @@ class Store {
 
   /// The record, or nothing when there is none.
   [[nodiscard]] virtual model::Result<std::optional<std::string>> read(const std::string& name) = 0;
-  /// Replaces the record as a whole: after a crash it is the old or the new one.
+  /// Replaces the record as a whole: after a crash it is the old or the new one. It takes no
+  /// lock, so a record that replace_if() changes is written with exchange().
   [[nodiscard]] virtual model::Result<void> write(const std::string& name,
                                                   std::string_view content) = 0;
   /// Like write(), but returns the previous record. It is atomic: of several concurrent callers

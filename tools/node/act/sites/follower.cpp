@@ -124,7 +124,8 @@ model::Result<void> Follower::join(const model::SiteRecord& record, const model:
   auto done =
       context_.self.witness ? model::Result<void>{} : stop_server(FollowerView(steady).context());
   const Fence returning{.reason = "its site has taken over", .gives_way = context_.self.witness};
-  if (done) done = steady.store.write(model::kFenceRecord, to_text(returning));
+  if (done)
+    done = model::without_value(steady.store.exchange(model::kFenceRecord, to_text(returning)));
   if (done) done = steady.store.remove(model::kFollowerFenceRecord);
   if (done && is_paused_by(steady, model::kByOtherSite))
     done = model::without_value(resume(steady));

@@ -25,7 +25,7 @@ std::optional<model::SiteRecord> read_record(const Context& context) {
 }
 
 model::Result<void> write_record(const Context& context, const model::SiteRecord& record) {
-  return context.store.write(model::kSiteRecord, record_text(record));
+  return model::without_value(context.store.exchange(model::kSiteRecord, record_text(record)));
 }
 
 model::Result<void> replace_record(const Context& context, const model::SiteRecord& before,
