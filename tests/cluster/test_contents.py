@@ -56,7 +56,8 @@ def test_a_user_is_added_without_site_yml(cluster):
 
 
 def test_a_rule_for_another_network_opens_the_firewall(cluster):
-    apply(cluster, postgresql_hba=["host ledger reports 10.9.0.0/24 scram-sha-256"])
+    rule = {"type": "host", "database": "ledger", "user": "reports", "address": "10.9.0.0/24", "method": "scram-sha-256"}
+    apply(cluster, postgresql_hba=[rule])
     assert all("10.9.0.0/24" in rules for rules in cluster.everywhere(lambda host: cluster.on(host, "nft", "list", "table", "inet", "pgmahout")))
 
 
