@@ -34,7 +34,7 @@ def test_nothing_goes_unasked(cluster):
 
 def test_the_note_of_an_old_run_keeps_no_standby(cluster):
     standby = cluster.others(cluster.primary())[0]
-    cluster.put(standby, NOTE, standby + "\n")
+    cluster.put(standby, NOTE, f"{standby}\n".encode())
     assert "is the primary now" in stacks.playbook(cluster, PLAYBOOK, "-e", "confirm=uninstall", code=2)
     cluster.everywhere(lambda host: cluster.on(host, "rm", "-f", NOTE))
     site.verified(cluster)
@@ -48,7 +48,7 @@ def test_the_primary_stays_with_every_commit(cluster, tmp_path):
         changed(cluster, "switchover", "--to", "postgres2")
     address = cluster.node("postgres2").address
     cluster.sql("postgres2", f'CREATE DATABASE "{ODD}"')
-    cluster.put("postgres3", own := f"/etc/postgresql/{SYSTEM.postgresql}/main/own.key", "mine\n")
+    cluster.put("postgres3", own := f"/etc/postgresql/{SYSTEM.postgresql}/main/own.key", b"mine\n")
     with watch.writer(cluster, tmp_path / "notes", "leaving", address, 5432):
         stacks.run_until(cluster, "TASK [Write the plain server", "ansible-playbook", "-i", cluster.inventory, PLAYBOOK, "-e", "confirm=uninstall")
         stacks.playbook(cluster, PLAYBOOK, "-e", "confirm=uninstall")
