@@ -29,6 +29,8 @@ CREATE INDEX by_number ON words (n);
 CREATE INDEX by_icu ON words (word COLLATE "de-x-icu")"""
 FOUND_BY_INDEX = """SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off;
 SELECT count(*) FROM generate_series(33, 383) AS i WHERE EXISTS (SELECT FROM words WHERE word = chr(i) || 'a')"""
+# A server in single-user mode would end its statement at this line end.
+ODD_LOCALE = r"CREATE COLLATION odd (provider = icu, locale = E'de\n'); CREATE TABLE odd (word text COLLATE odd)"
 FILES = "SELECT relname, relfilenode FROM pg_class WHERE relname ~ '^by_'"
 (UPGRADE_HOST,) = re.findall(r"```sh\n(.*?)```", (ROOT / "docs/operating-system.md").read_text("utf-8"), re.S)
 FIRST, SECOND, THIRD = "postgres1", "postgres2", "postgres3"
@@ -93,9 +95,11 @@ def test_status_names_the_upgraded_standby(cluster):
 
 
 def test_such_a_host_cannot_join_unawares(cluster):
+    cluster.psql(FIRST, "german", ODD_LOCALE)
     as_root(cluster, SECOND, f"systemctl stop pgmahout-heal pgmahout-guard {cluster.unit}; rm -r {SYSTEM.home}/data")
     said = refusal(cluster, "clone", SECOND)
     assert "th_TH.UTF-8 (libc) is 2.41 here and 2.36" in said and "icu" not in said
+    cluster.psql(FIRST, "german", "DROP TABLE odd; DROP COLLATION odd")
     changed(cluster, "clone", SECOND, "--allow-other-sorting")
     as_root(cluster, SECOND, "systemctl start pgmahout-heal pgmahout-guard")
     is_healthy(cluster)
