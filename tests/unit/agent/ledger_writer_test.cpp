@@ -20,13 +20,15 @@ class ScriptedDoor : public ports::Sql {
       : answers_(std::move(answers)), refusals_(refused_first) {}
 
   [[nodiscard]] model::Result<std::unique_ptr<ports::SqlSession>> connect(
-      const ports::SqlTarget& /*target*/, const ports::Deadline& /*deadline*/) override {
+      const ports::SqlTarget& target, const ports::Deadline& /*deadline*/) override {
+    hosts.push_back(target.host);
     if (refusals_-- > 0) return std::unexpected(model::Error{.what = "nobody is there"});
     ++connections;
     return std::make_unique<Line>(*this);
   }
 
   int connections = 0;
+  std::vector<std::string> hosts;
   std::vector<std::string> said;
   std::stop_source stop;
 
@@ -56,7 +58,7 @@ SqlAnswer failing(model::ErrorKind kind) { return std::unexpected(model::Error{.
 std::vector<model::LedgerEntry> written(ScriptedDoor& script) {
   FakeClock clock;
   const agent::DrillClock stopclock(clock);
-  agent::LedgerWriter writer(script, {}, stopclock);
+  agent::LedgerWriter writer(script, {.host = "north,south"}, stopclock);
   writer.write(script.stop.get_token());
   return writer.entries();
 }
@@ -92,4 +94,10 @@ TEST_CASE("a failed connection attempt uses up no number") {
   CHECK(entries == std::vector<model::LedgerEntry>{{0, 0, 0, WriteOutcome::refused},
                                                    {0, 50, 50, WriteOutcome::refused},
                                                    {1, 100, 100, WriteOutcome::acknowledged}});
+}
+
+TEST_CASE("the writer turns to the next host after a failed connection, and after a failed write") {
+  ScriptedDoor script({failing(model::ErrorKind::failed), ports::Rows{}}, 1);
+  std::ignore = written(script);
+  CHECK(script.hosts == std::vector<std::string>{"north,south", "south,north", "north,south"});
 }

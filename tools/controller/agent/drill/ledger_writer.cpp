@@ -19,6 +19,12 @@ WriteOutcome outcome_of(const model::Result<ports::Rows>& answer) {
                                                          : WriteOutcome::unknown;
 }
 
+// libpq would try it again, although it may be silent, or the Pgpool-II of a site that only reads.
+void put_first_host_last(ports::SqlTarget& target) {
+  if (const auto comma = target.host.find(','); comma != std::string::npos)
+    target.host = target.host.substr(comma + 1) + "," + target.host.substr(0, comma);
+}
+
 }  // namespace
 
 // The interval counts from the start of a write. The delay before a reconnect counts from the
@@ -27,7 +33,9 @@ void LedgerWriter::write(const std::stop_token& stop) {
   auto& clock = clock_.clock();
   while (!stop.stop_requested()) {
     const ports::Deadline due(clock, kInterval);
-    clock.sleep_for(one(stop) ? due.remaining() : kClientRetryDelay);
+    const bool has_written = one(stop);
+    if (!has_written) put_first_host_last(target_);
+    clock.sleep_for(has_written ? due.remaining() : kClientRetryDelay);
   }
 }
 
@@ -54,9 +62,6 @@ bool LedgerWriter::is_connected(const std::stop_token& stop) {
   const auto begun_ms = clock_.now_ms();
   auto opened = sql_.connect(target_, ports::Deadline(clock_.clock(), kClientTimeout, stop));
   if (opened) session_ = std::move(*opened);
-  // libpq would spend the whole timeout on a silent first host again.
-  if (const auto comma = target_.host.find(','); !opened && comma != std::string::npos)
-    target_.host = target_.host.substr(comma + 1) + "," + target_.host.substr(0, comma);
   if (!opened && !stop.stop_requested()) note(0, begun_ms, WriteOutcome::refused);
   return session_ != nullptr;
 }
