@@ -14,7 +14,7 @@ from backuplib.places import PLACES, Place, expect
 from failoverlib import health, kinds, watch
 from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, Cluster, Node, wait_for
 from failoverlib.lab import play_site
-from failoverlib.operations import PGMAHOUT, Ended, invalid, pgmahout
+from failoverlib.operations import PGMAHOUT, REFUSED, Ended, invalid, pgmahout
 from lablib import cgroups
 from lablib.lab import Lab
 from lablib.systems import SYSTEM
@@ -22,6 +22,8 @@ from ledgerlib import receipts
 
 SETTINGS = 'pgmahout_monitoring: "off"\npgmahout_postgresql_settings: {wal_level: logical}\n'
 CHAPTERS = "select chapter from story order by 1"
+# The timers come every quarter of an hour, whatever a story does then.
+TIMERS_WORK = ("another backup is running", "another restore beside the data is running")
 
 
 def in_words(moment: float) -> str:
@@ -51,6 +53,10 @@ class Story:
 
     def command(self, *words: str, code: int = 0, says: str = "") -> Ended:
         ended = pgmahout(self.cluster, *words, seconds=1800)
+        patience = time.monotonic() + HANGS
+        while ended.code == REFUSED != code and any(work in ended.said for work in TIMERS_WORK) and time.monotonic() < patience:
+            time.sleep(2)
+            ended = pgmahout(self.cluster, *words, seconds=1800)
         print(f"      {' '.join(words)} ({ended.seconds:.0f} s): {ended.said.strip().splitlines()[-1]}", flush=True)
         expect(ended.code == code and says in ended.said, f"{' '.join(words)} ended with {ended.code}: {ended.said}")
         return ended
