@@ -5,6 +5,7 @@ from functools import partial
 
 import pytest
 from failoverlib import scenarios, told
+from failoverlib.cluster import HANGS, wait_for
 from steps import played
 from third_host import (KEPT_WAL, THIRD, WITH_A_WITNESS, expect_takeover, leave_standby_behind, reconnect_standby,
                         standby_replays_the_witness)
@@ -99,4 +100,18 @@ def test_three_hosts_that_are_all_apart_come_together_again(play):
         time.sleep(REFUSING_SECONDS)
         assert trial.cluster.sql(trial.standbys[0], "SELECT pg_is_in_recovery()") == "t"
         trial.repair(trial.primary, "it ends", lambda: trial.cluster.lab("heal"))
+    play(scenario)
+
+
+def test_a_killed_pgpool_leaves_no_memory_behind(play):
+    """Three leftovers would fill the witness's memory."""
+    def scenario(trial):
+        def segments():
+            """The id and the number of processes of each."""
+            return [row.split()[1:7:5] for row in trial.cluster.on(THIRD, "cat", "/proc/sysvipc/shm").splitlines()[1:]]
+
+        ((before, _),) = segments()
+        trial.fault("its Pgpool-II is killed", lambda: trial.cluster.on(THIRD, "systemctl", "kill", "-s", "KILL", "pgpool2"))
+        assert wait_for(lambda: any(segment != before and users != "0" for segment, users in segments()), HANGS)
+        assert len(segments()) == 1
     play(scenario)
