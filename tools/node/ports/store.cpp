@@ -75,7 +75,7 @@ model::Result<void> FileStore::append(const std::string& name, std::string_view 
   const FileDescriptor file(
       open(path.c_str(), O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0600));
   if (!file.is_open()) return std::unexpected(cannot("open", path));
-  struct stat before {};
+  struct stat before{};
   if (fstat(file.get(), &before) != 0) return std::unexpected(cannot("stat", path));
   const std::string whole = (ends_torn(file) ? "\n" : "") + std::string(line) + "\n";
   const ssize_t written = ::write(file.get(), whole.data(), whole.size());
