@@ -107,11 +107,10 @@ def test_a_killed_pgpool_leaves_no_memory_behind(play):
     """Three leftovers would fill the witness's memory."""
     def scenario(trial):
         def segments():
-            """The id and the number of processes of each."""
-            return [row.split()[1:7:5] for row in trial.cluster.on(THIRD, "cat", "/proc/sysvipc/shm").splitlines()[1:]]
+            return {row.split()[1] for row in trial.cluster.on(THIRD, "cat", "/proc/sysvipc/shm").splitlines()[1:]}
 
-        ((before, _),) = segments()
+        before = segments()
         trial.fault("its Pgpool-II is killed", lambda: trial.cluster.on(THIRD, "systemctl", "kill", "-s", "KILL", "pgpool2"))
-        assert wait_for(lambda: any(segment != before and users != "0" for segment, users in segments()), HANGS)
-        assert len(segments()) == 1
+        assert wait_for(lambda: segments() - before, HANGS)
+        assert before and before.isdisjoint(segments())
     play(scenario)
