@@ -88,7 +88,8 @@ model::Result<void> FileStore::append(const std::string& name, std::string_view 
 }
 
 // It waits for a replacement that is under way, which would bring the record back. The lock is not
-// held for the fsync, because a fence may be waiting for it.
+// held for the fsync, because a fence may be waiting for it. If the lock does not come in time, the
+// record is removed without it.
 model::Result<void> FileStore::remove(const std::string& name) {
   const auto unlink_in_turn = [&] {
     const auto held = lock(directory_);
