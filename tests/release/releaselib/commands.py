@@ -25,13 +25,14 @@ def _number(text: str) -> float | int:
 def _value(text: str) -> Fact:
     """What an option takes, by the words behind its name."""
     fact: Fact = {}
+    text = text.partition(" Excludes: ")[0]  # that list grows with new options
     for word, part in ((" REQUIRED", "required"), (" ...", "many")):
         if word in text:
             fact[part] = True
             text = text.replace(word, "")
     text, _, needs = text.partition(" Needs: ")
     if needs:
-        fact["needs"] = needs
+        fact["needs"] = re.split(" (?!-)", needs)[0]  # a single blank may part it from the description
     if limits := RANGE.search(text):
         fact.update({name: _number(number) for name, number in limits.groupdict().items()})
         text = text.replace(limits[0], "")
