@@ -12,9 +12,10 @@ from harness import stories
 # These steps depend on the kind of repository.
 OF_THE_PLACE = (keeping.mistakes_end_the_run, keeping.no_change_waits_for_the_place, keeping.full_place_and_filling_disk,
                 keeping.second_run_changes_nothing)
-RESTORING = (restoring.story_begins, keeping.stopped_server_fails_no_test_restore, restoring.refuses_what_cannot_be,
-             restoring.second_person_is_refused, restoring.goes_on_wherever_it_is_killed, restoring.goes_too_far_and_forth_again,
-             restoring.last_mark_counts, restoring.name_has_to_be_typed, restoring.comes_back_after_all_is_lost)
+RESTORING = (restoring.story_begins, keeping.stopped_server_fails_no_test_restore, keeping.late_wal_fails_no_test_restore,
+             restoring.refuses_what_cannot_be, restoring.second_person_is_refused, restoring.goes_on_wherever_it_is_killed,
+             restoring.goes_too_far_and_forth_again, restoring.last_mark_counts, restoring.name_has_to_be_typed,
+             restoring.comes_back_after_all_is_lost)
 KEEPING = (restoring.agrees_with_the_ledger, keeping.failover_in_a_backup, keeping.remedies_work, keeping.damage_is_found,
            keeping.killed_test_restore_is_cleared, rejoining.lost_slot_needs_no_copy, rejoining.old_primary_needs_no_copy,
            rejoining.restore_needs_no_copy, rejoining.clones_after_a_promotion_by_hand, keeping.ledger_shows_a_wrong_moment)

@@ -3,7 +3,7 @@
 import json
 import re
 import shlex
-from contextlib import nullcontext
+from contextlib import ExitStack, nullcontext
 
 from backuplib.places import BackupHost, Fault, ObjectStore, between, expect
 from backuplib.restoring import story_begins
@@ -206,6 +206,32 @@ def stopped_server_fails_no_test_restore(story: Story) -> None:
     story.await_health()
     expect(".s.PGSQL" in said, f"this proves nothing: {said}")
     expect("backup.not_proven" not in pgmahout(cluster, "status", "--json").said, "status blames the backups")
+
+
+def late_wal_fails_no_test_restore(story: Story) -> None:
+    """Without the last WAL only some moments fail. A program that cannot run fails them all."""
+    cluster = story.cluster
+    primary = next(node for node in cluster.nodes if node.name == cluster.primary())
+    maker = cluster.others(primary.name)[-1]
+
+    def on_maker(command: str, begin: str, end: str) -> Fault:
+        return between(lambda: cluster.on(maker, "sh", "-c", command.format(begin)),
+                       lambda: cluster.on(maker, "sh", "-c", command.format(end)))
+
+    def cut_off() -> Fault:
+        return on_maker(f"ip rule {{}} to {primary.address} ipproto tcp dport 22 prohibit", "add", "del")
+
+    with timers_rest(story):
+        with on_maker("chmod {} /usr/lib/postgresql/*/bin/pg_amcheck", "a-x", "a+x"):
+            with ExitStack() as running:
+                with cut_off():
+                    command = running.enter_context(story.begun("backup", "prove", until="the last WAL did not arrive"))
+                said = command.communicate()[0]
+            expect("has no verdict" in said, f"late WAL is not named: {said}")
+            expect("backup.not_proven" not in pgmahout(cluster, "status", "--json").said, "status blames the backups")
+            with cut_off():
+                story.command("backup", "prove", code=FAILED, says="the test restore to ")
+        story.command("backup", "prove")
 
 
 def ledger_shows_a_wrong_moment(story: Story) -> None:

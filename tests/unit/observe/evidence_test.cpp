@@ -40,6 +40,14 @@ TEST_CASE("an error is found behind more lines than a tail has") {
   CHECK(observe::after_last(path, "b: ").empty());
 }
 
+TEST_CASE("a refused login does not say why a server has ended") {
+  CHECK(observe::fatal_in("[7] FATAL:  recovery ended") == "FATAL:  recovery ended");
+  CHECK(observe::fatal_in("[7] PANIC:  no checkpoint") == "PANIC:  no checkpoint");
+  CHECK(observe::fatal_in("[8] FATAL:  the database system is in recovery mode").empty());
+  CHECK(observe::fatal_in("[8] FATAL:  terminating connection").empty());
+  CHECK(observe::fatal_in("[1] LOG:  shutting down").empty());
+}
+
 TEST_CASE("where PostgreSQL's log is") {
   const test::TemporaryDirectory directory;
   CHECK(observe::postgresql_log(directory / "data", directory / "log", "15-main").empty());

@@ -76,6 +76,12 @@ std::string after_last(const fs::path& path, std::string_view lead) {
   return bearable(rest.substr(0, rest.find('\n')));
 }
 
+std::string fatal_in(std::string_view line) {
+  const auto at = std::min(line.find("FATAL:  "), line.find("PANIC:  "));
+  const bool is_usual = line.contains("terminating ") || line.contains("the database system is ");
+  return at == std::string::npos || is_usual ? "" : std::string(line.substr(at));
+}
+
 fs::path postgresql_log(const fs::path& data_directory, const fs::path& log_directory,
                         const std::string& server) {
   std::error_code failure;

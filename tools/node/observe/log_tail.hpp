@@ -25,6 +25,10 @@ inline constexpr std::size_t kTailBytes = std::size_t{64} << 10U;
 /// because a busy server writes more lines in a second than a tail has.
 [[nodiscard]] std::string after_last(const std::filesystem::path& path, std::string_view lead);
 
+/// That line of PostgreSQL's log from its FATAL or PANIC on, if it may say why the server has
+/// ended. Empty for any other, also for the refusals that every start and stop brings.
+[[nodiscard]] std::string fatal_in(std::string_view line);
+
 /// The path of PostgreSQL's log: the logging collector's current file, or else the file of Debian's
 /// postgresql-common for `server` (such as 15-main). Empty if neither exists, as when the server
 /// logs to the systemd journal.

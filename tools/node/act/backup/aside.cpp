@@ -69,8 +69,10 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
     order.on_step("waiting for the last WAL to get to the backups");
     const auto done = await_wal_of(context, backups, *order.primary);
     came = done && order.target.by == model::RestoreTarget::By::time;
-    if (!done)
+    if (!done) {
       order.on_step("the last WAL did not arrive, continuing without it: " + done.error().what);
+      order.on_missing_wal();
+    }
   }
   const auto own = order.lost ? std::nullopt : running_timeline(context, order.primary);
   const auto there = survey(context, backups, cluster, {order.timeline, own, order.target});

@@ -18,6 +18,7 @@ struct AsideOrder {
   std::string directory;
   model::RestoreTarget target;
   std::function<void(const std::string& step)> on_step = [](const std::string&) {};
+  std::function<void()> on_missing_wal = [] {};  ///< the primary's last WAL did not arrive
   ports::OnBackupProgress on_progress = [](const ports::BackupProgress&) {};
 };
 

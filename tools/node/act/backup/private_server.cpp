@@ -4,11 +4,13 @@
 
 #include <array>
 #include <filesystem>
+#include <ranges>
 
 #include "model/parse.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/long_work.hpp"
 #include "node/act/replication/standby_files.hpp"
+#include "node/observe/log_tail.hpp"
 #include "node/ports/local/no_network.hpp"
 #include "node/ports/local/pgbackrest.hpp"
 #include "node/ports/local/proc_files.hpp"
@@ -182,7 +184,9 @@ model::Error PrivateServer::exit_reason() const {
   if (!judged.empty())
     return {.what = judged + ": " + ports::local::explain_failure(text).what,
             .node = context_.self.name};
-  const std::string fatal = behind("FATAL:  ", text);
+  std::string fatal;
+  for (const auto line : std::views::split(text, '\n'))
+    if (auto said = observe::fatal_in(std::string_view(line)); !said.empty()) fatal = said;
   const std::string last = last_commit_in(text);
   return {.what = "the server with the restored data exited: " +
                   (fatal.empty() ? "its log does not say why" : fatal),

@@ -11,6 +11,7 @@
 #include "model/moment.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/aside.hpp"
+#include "node/act/backup/last_wal.hpp"
 #include "node/act/backup/make_backup.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/private_server.hpp"
@@ -86,6 +87,13 @@ model::Result<void> try_some_moment(const Context& context, ports::Backups& back
   return done;
 }
 
+// An obstacle that lasts must fail the test, or it would be repeated every quarter of an hour.
+// While there is no primary, no test begins.
+bool wal_is_still_held_up(const Context& context, ports::Backups& backups) {
+  const auto pair = decide::choose_for_backup(poll_servers(context), context.cluster.replication);
+  return pair && !await_wal_of(context, backups, *context.cluster.find(pair->primary));
+}
+
 // Another node may have run the last test restore.
 std::string last_test_restore_of_all(const Context& context) {
   const auto own = noted_test_restore(context);
@@ -151,7 +159,9 @@ model::Result<model::TestRestoreNote> try_restore(
   const auto alone = take_scratch(context);
   if (!alone) return std::unexpected(alone.error());
   const auto begun = context.deadline.clock().now();
-  AsideOrder order{.primary = &primary, .on_step = on_step};
+  bool lacked_wal = false;
+  AsideOrder order{
+      .primary = &primary, .on_step = on_step, .on_missing_wal = [&] { lacked_wal = true; }};
   const auto done = try_some_moment(context, backups, order);
   model::TestRestoreNote test_restore{.moment = order.target.text};
   // Ctrl-C, a shutdown or a restore of the cluster that takes this node is not a failed test.
@@ -159,6 +169,11 @@ model::Result<model::TestRestoreNote> try_restore(
   if (!done && (context.deadline.stopped() || read_fence(context).value_or(std::nullopt) ||
                 done.error().what.starts_with(kNothingToCompare)))
     return std::unexpected(done.error());
+  if (!done && lacked_wal && !wal_is_still_held_up(context, backups))
+    return std::unexpected(model::Error{
+        .what = "the test has no verdict, because the primary's last WAL came too late",
+        .node = context.self.name,
+        .hint = "try again"});
   if (!done) test_restore.wrong = done.error().what;
   test_restore.seconds = static_cast<int>(
       std::chrono::duration_cast<std::chrono::seconds>(context.deadline.clock().now() - begun)

@@ -191,12 +191,8 @@ std::string last_fatal(const Context& context) {
   auto tail = postgresql_tail(context);
   if (!tail) return "";
   scrub_lines(tail->lines, known_secrets(context));
-  for (const auto& line : tail->lines | std::views::reverse | std::views::take(kRecentLines)) {
-    const auto at = std::min(line.find("FATAL:  "), line.find("PANIC:  "));
-    // Every stop ends sessions in this way.
-    const bool is_usual = line.contains("terminating ") || line.contains("the database system is ");
-    if (at != std::string::npos && !is_usual) return line.substr(at);
-  }
+  for (const auto& line : tail->lines | std::views::reverse | std::views::take(kRecentLines))
+    if (auto fatal = observe::fatal_in(line); !fatal.empty()) return fatal;
   return "";
 }
 
