@@ -188,6 +188,8 @@ TEST_CASE("an error about our own role says nothing of the clients") {
   };
   CHECK(probe("28P01") == Probe::untested);
   CHECK(probe("42501") == Probe::untested);
+  CHECK(observe::probe_with({.what = R"(could not open file "global/1262": Permission denied)",
+                             .sqlstate = "42501"}) == Probe::fails);
   CHECK(probe("53300") == Probe::declined);
   CHECK(probe("57P03") == Probe::absent);
   CHECK(probe("XX001") == Probe::fails);

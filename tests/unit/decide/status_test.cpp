@@ -266,6 +266,17 @@ TEST_CASE("watchdogs") {
   CHECK(severity_of(judged(reported), "watchdog.two_leaders") == Severity::critical);
 }
 
+TEST_CASE("a Pgpool-II whose configuration cannot be read is not to be restarted") {
+  Reported reported;
+  reported.node(2).units.push_back({"pgpool2", "active", "enabled", ""});
+  reported.node(2).watchdog = std::unexpected(
+      model::Error{.what = "cannot open /etc/pgpool2/pgpool.conf: Permission denied"});
+  const auto status = judged(reported);
+  CHECK(std::ranges::any_of(status.findings, [](const auto& finding) {
+    return finding.next == "run site.yml: it writes pgpool.conf there";
+  }));
+}
+
 TEST_CASE("a node that etcd does not let in says why") {
   Reported reported;
   reported.cluster.stack = model::Stack::patroni;

@@ -400,7 +400,7 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "Pgpool-II on {node} accepts no more clients", "all its sessions are in use",
      "new clients are refused, or wait until a session ends",
      "close idle client connections, let clients connect to HAProxy's port, or raise "
-     "pgmahout_num_init_children"},
+     "pgmahout_num_init_children; if it has no clients, systemctl restart pgpool2 on {node}"},
     {"pgpool.calls_down", "pgpool.calls_down", model::Severity::warning,
      "Pgpool-II marks {node} as down, though it works",
      "each Pgpool-II's view of the nodes (critical if the leader marks the primary as down)",
