@@ -174,6 +174,15 @@ def test_servers_that_admit_no_login_are_restarted(cluster, tmp_path):
     passes(cluster, tmp_path, shared_memory_is_removed)
 
 
+def test_primary_that_is_denied_a_file_is_replaced(cluster, tmp_path):
+    def shared_memory_is_given_to_root(trial):
+        script = "chown root: /dev/shm/PostgreSQL.*"
+        heals_by_itself(trial, Fault(script, on(trial, [trial.primary], script)))
+        told.expect_replaced(trial)
+
+    passes(cluster, tmp_path, shared_memory_is_given_to_root)
+
+
 def test_restart_works_while_no_server_admits_a_login(cluster, tmp_path):
     def restarted_by_hand(trial):
         on(trial, cluster.names, "systemctl stop pgmahout-heal")()

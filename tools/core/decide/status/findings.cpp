@@ -378,10 +378,9 @@ void add_watchdogs(const Evidence& evidence, Findings& findings) {
       auto& finding =
           findings.add("pgpool.silent", node.name,
                        "its Pgpool-II does not answer: " + report->watchdog.error().what);
-      // Without its configuration it would not come back from a restart.
+      // A start changes nothing while it runs. Without its configuration, a restart would end it.
       if (report->watchdog.error().what.contains("/pgpool.conf"))
         finding.next = "run site.yml: it writes pgpool.conf there";
-      // A start would change nothing.
       else if (evidence.runs_unit(node, model::layout_of(evidence.cluster, node).pgpool_service))
         finding.next = "if that lasts, systemctl restart pgpool2 on " + node.name;
       continue;
