@@ -54,7 +54,7 @@ ProbeAnswer failed_with(const model::Error& error) {
 Probe probe_with(const model::Error& error) {
   const auto& state = error.sqlstate;
   // PostgreSQL uses the same code when the system denies it a file. That concerns every client.
-  const bool lacks_right = state == "42501" && !error.what.contains("could not ");
+  const bool lacks_right = state == "42501" && !error.what.contains("Permission denied");
   if (state.starts_with("28") || lacks_right || state == "3D000" || state == "55000" ||
       error.what.contains("no password supplied"))
     return Probe::untested;

@@ -151,8 +151,8 @@ std::string failover_text(const model::NewInventory& inventory) {
       "pgmahout_failover_profile: {}\n"
       "# After two changes of primary within ten minutes, wait this much longer.\n"
       "pgmahout_brake_ms: 10000\n"
-      "# What happens when the primary's PostgreSQL crashes. quickest: restart it,\n"
-      "# or fail over if a standby would be writable sooner.\n"
+      "# If the primary's PostgreSQL crashes, quickest restarts it,\n"
+      "# or fails over if a standby would be writable sooner.\n"
       "pgmahout_restart: quickest\n"
       "# Maximum size of each node's WAL archive, and of the WAL that the primary\n"
       "# keeps for an absent standby. auto: a twentieth and a tenth of the disk.\n"
@@ -191,7 +191,7 @@ constexpr const char* kPoolerCrashesText =
 
 std::string pgpool_clients_text(const model::NewInventory& inventory) {
   return fmt::format(
-      "# Who may use Pgpool-II (port 9999): networks, or none for only the nodes.\n{}",
+      "# Pgpool-II (port 9999) admits these networks; none admits only the nodes.\n{}",
       inventory.pgpool_has_hole
           ? "# In this system's Pgpool-II a logged-in user can run programs as postgres\n"
             "# (see pgmahout verify). Name the clients' networks once that is repaired.\n"
