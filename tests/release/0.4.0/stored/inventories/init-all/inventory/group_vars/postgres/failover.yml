@@ -6,8 +6,8 @@ pgmahout_cluster_name: zoo
 pgmahout_failover_profile: safe
 # After two changes of primary within ten minutes, wait this much longer.
 pgmahout_brake_ms: 10000
-# What happens when the primary's PostgreSQL crashes. quickest: restart it,
-# or fail over if a standby would be writable sooner.
+# If the primary's PostgreSQL crashes, quickest restarts it,
+# or fails over if a standby would be writable sooner.
 pgmahout_restart: quickest
 # Maximum size of each node's WAL archive, and of the WAL that the primary
 # keeps for an absent standby. auto: a twentieth and a tenth of the disk.

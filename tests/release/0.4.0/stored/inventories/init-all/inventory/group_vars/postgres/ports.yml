@@ -10,7 +10,7 @@ pgmahout_pgbouncer: false
 # A role's sessions serve all databases, however many there are. This needs
 # PgBouncer 1.24.
 pgmahout_pgbouncer_shares_sessions: false
-# Who may use Pgpool-II (port 9999): networks, or none for only the nodes.
+# Pgpool-II (port 9999) admits these networks; none admits only the nodes.
 # In this system's Pgpool-II a logged-in user can run programs as postgres
 # (see pgmahout verify). Name the clients' networks once that is repaired.
 pgmahout_pgpool_networks: none
