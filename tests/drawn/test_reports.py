@@ -154,6 +154,19 @@ def test_primary_that_nobody_confirms_steps_down(cluster, tmp_path):
     passes(cluster, tmp_path, large_packets_vanish)
 
 
+def test_no_failover_is_promised_while_standbys_lose_large_packets(cluster, tmp_path):
+    def large_packets_vanish(trial):
+        one, other = trial.standbys
+        fault = faults.dropped(cluster, [one], [other], "drop large packets")
+        trial.fault(fault.text, fault.begin)
+        told.expect_finding(trial, "way.questions", other, "large statement", "MTU")
+        told.expect_not_ready(trial, "failover", "large statement")
+        trial.repair("", "the fault ends", fault.end)
+        told.expect_ready(trial)
+
+    passes(cluster, tmp_path, large_packets_vanish)
+
+
 def test_primary_without_a_way_in_is_switched_over(cluster, tmp_path):
     def haproxy_cannot_start(trial):
         broken = "mv /etc/pgmahout/haproxy.cfg /root; nft delete table ip pgmahout_handover; pkill -KILL -x haproxy"

@@ -11,8 +11,6 @@ namespace {
 
 using model::Probe;
 
-constexpr int kMoreThanOnePacket = 2000;
-
 // - A commit that waits for standbys outlives its client. So none is begun while an earlier one
 //   waits, or the probes would use up max_connections.
 // - 64 kB is more than a checkpoint and the backups' own row put into a new WAL file.

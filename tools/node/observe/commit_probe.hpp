@@ -5,6 +5,9 @@
 
 namespace pgmahout::observe {
 
+/// In bytes, at the usual MTU of 1500.
+inline constexpr int kMoreThanOnePacket = 2000;
+
 /// The service that a port promises to its clients.
 enum class Expects : std::uint8_t {
   reads,

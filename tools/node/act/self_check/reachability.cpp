@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/stack.hpp"
+#include "node/observe/commit_probe.hpp"
 #include "node/observe/server.hpp"
 #include "observe/links_json.hpp"
 #include "ports/agent/client.hpp"
@@ -64,6 +65,17 @@ model::Link try_agent_login(const Context& context, ports::Shell& shell, const m
   return link;
 }
 
+constexpr const char* kLargeStatementIsLost = "a login works, but a large statement gets no answer";
+
+// A login fits into small packets, and a failover's questions do not. The statement has no column,
+// so it waits for no lock on a catalog.
+bool loses_large_statement(const Context& context, ports::SqlSession& session) {
+  const auto answer =
+      session.run({.text = "SELECT /*" + std::string(observe::kMoreThanOnePacket, '.') + "*/"},
+                  context.deadline.within(kLinkLoginTimeout));
+  return !answer && answer.error().kind == model::ErrorKind::no_answer;
+}
+
 // The logins of our tools, of a standby and of Pgpool-II's checks, up to the first that fails.
 model::Result<void> try_logins(const Context& context, const model::Node& node) {
   if (!node.has_server()) return {};
@@ -76,12 +88,17 @@ model::Result<void> try_logins(const Context& context, const model::Node& node) 
   for (const auto& target : targets) {
     const auto session = context.sql.connect(target, context.deadline.within(kLinkLoginTimeout));
     if (!session) return std::unexpected(session.error());
+    if (&target == &targets.front() && loses_large_statement(context, **session))
+      return std::unexpected(
+          model::Error{.kind = model::ErrorKind::no_answer, .what = kLargeStatementIsLost});
   }
   return {};
 }
 
 // site.yml mends the way to the server and the proof of identity (class 28), but no role's setting.
 std::string login_remedy(const model::Error& error) {
+  if (error.what == kLargeStatementIsLost)
+    return "check the MTU between these nodes: ping -M do -s 1472 must pass for an MTU of 1500";
   if (error.sqlstate.empty() || error.sqlstate.starts_with("28"))
     return "run site.yml: it writes pg_hba.conf there, and ~postgres/.pgpass on every node";
   if (error.sqlstate == "58P01")  // a library is missing
