@@ -226,6 +226,8 @@ constexpr std::array kStatements{
     Statement{"SELECT 1 FROM pg_stat_replication", is_streaming},
     Statement{"SELECT 1",
               [](Session&, const ports::Query&) -> model::Result<Rows> { return one("1"); }},
+    // No link loses only its large packets here.
+    Statement{"SELECT /*.", no_rows},
     Statement{"pg_drop_replication_slot", drop_slots},
     Statement{"pg_create_physical_replication_slot", make_slots},
     // No slot is short of WAL here.
