@@ -28,6 +28,8 @@ constexpr int kMostRescans = 1;
 // Longer than the standby's own guard waits before attaching it, plus its wait for Pgpool-II.
 constexpr ports::Duration kStandbyAttachGrace{15000};
 constexpr ports::Duration kStandbyAttachTimeout{6000};
+// Much longer than a start of Pgpool-II takes.
+constexpr ports::Duration kUnreadyLimit{30000};
 // Longer than the outage while a network switch learns where a host is.
 constexpr ports::Duration kYieldDelay{5000};
 
@@ -84,6 +86,7 @@ void LeaderRepair::poll() {
     primary_unknown_.restart();
     standby_detached_.restart();
     cut_off_.restart();
+    unready_.restart();
     return;
   }
   const auto seen = poller_.recent().seen;
@@ -100,7 +103,10 @@ void LeaderRepair::poll() {
   else
     cut_off_.restart();
   if (no_primary && waited > kFailoverRetryDelay) retry(seen);
-  if (!no_primary) repair_view(seen);
+  if (no_primary)
+    unready_.restart();
+  else
+    repair_view(seen);
 }
 
 // Whether Pgpool-II answers PCP. The watchdog may still answer when PCP does not.
@@ -152,6 +158,7 @@ void LeaderRepair::repair_view(const model::Observation& seen) {
       views_.get(context_.pgpool, now(), calm_ ? kStableCacheLifetime : ports::Duration{0},
                  [&] { return ask_pgpool_view(within(context_, kPgpoolQueryTimeout)); });
   calm_ = false;
+  restart_if_unready(views.has_value());
   if (!views) return primary_unknown_.restart();
   const auto* primary = decide::present_primary(seen, context_.cluster.replication);
   const bool knows =
@@ -169,6 +176,17 @@ void LeaderRepair::repair_view(const model::Observation& seen) {
   if (rescans_ <= kMostRescans) return force_pgpool_rescan(context_, primary->id, *views);
   rescans_ = 0;
   (void)kill_and_restart_pgpool(context_, "Pgpool-II did not find the primary");
+}
+
+// A Pgpool-II that starts serves PCP and clients only after its search for the primary. That search
+// may wait for ever for the lock of an earlier leader, and its watchdog is elected all the same.
+void LeaderRepair::restart_if_unready(bool is_ready) {
+  if (unready_.poll(!is_ready, now()) < kUnreadyLimit || !restart_.is_due(now())) return;
+  unready_.restart();
+  if (context_.sql.connect(through_pgpool(context_), context_.deadline.within(kPgpoolQueryTimeout)))
+    return;
+  if (kill_and_restart_pgpool(context_, "Pgpool-II leads, but answers neither PCP nor a login"))
+    restart_.failed(now());
 }
 
 // A streaming standby is normally attached by its own guard. If that fails for this long, and from

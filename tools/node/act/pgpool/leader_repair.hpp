@@ -32,6 +32,7 @@ class PcpWatch {
 /// The repairs that run on the watchdog leader:
 /// - retries a refused or interrupted failover while there is no primary;
 /// - makes a Pgpool-II that does not know the primary search again, which it never does by itself;
+/// - restarts a Pgpool-II that has never finished its start;
 /// - gives up leadership if only this host is cut off from the primary, because clients connect
 /// through the leader. On every node it also runs the check for a Pgpool-II that does not answer
 /// PCP.
@@ -47,6 +48,7 @@ class LeaderRepair {
   void retry(const model::Observation& seen);
   void yield(const model::Observation& seen);
   void repair_view(const model::Observation& seen);
+  void restart_if_unready(bool is_ready);
   void attach_standby(const model::Node* detached_standby);
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
@@ -61,8 +63,10 @@ class LeaderRepair {
   Stopwatch primary_unknown_;
   Stopwatch standby_detached_;
   Stopwatch cut_off_;
+  Stopwatch unready_;
   BackOff retry_{ports::Duration{5000}, ports::Duration{60000}};
   BackOff yield_{ports::Duration{60000}, ports::Duration{600000}};
+  BackOff restart_{ports::Duration{60000}, ports::Duration{600000}};
   std::set<int> answered_;  ///< nodes that answered at the last retry
   int rescans_ = 0;
 };

@@ -97,6 +97,15 @@ model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
   return observe::views_from_json(*answer);
 }
 
+ports::SqlTarget through_pgpool(const Context& context) {
+  const auto& pgpool = context.cluster.pgpool;
+  auto target = role_at(context, context.self, pgpool.user);
+  target.host = kLoopback;
+  target.port = pgpool.port;
+  target.authorities_file.clear();
+  return target;
+}
+
 bool lets_pgpool_in(const Context& context, const model::Node& node) {
   return context.sql
       .connect(role_at(context, node, context.cluster.pgpool.user),

@@ -41,6 +41,9 @@ inline constexpr const char* kLoopback = "127.0.0.1";
 [[nodiscard]] model::Result<model::BackendView> parse_health_check_stats(int id,
                                                                          std::string_view output);
 
+/// A login of Pgpool-II's role at this node's Pgpool-II.
+[[nodiscard]] ports::SqlTarget through_pgpool(const Context& context);
+
 /// Whether Pgpool-II's role can log in at that server. Each session of Pgpool-II needs all attached
 /// servers, so one that cannot be used closes the port for everybody.
 [[nodiscard]] bool lets_pgpool_in(const Context& context, const model::Node& node);

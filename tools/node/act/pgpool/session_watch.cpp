@@ -17,15 +17,6 @@ constexpr ports::Duration kSinceLastChange{60000};
 // During a failover Pgpool-II does not replace children that exit.
 constexpr ports::Duration kWakeDelay{1000};
 
-ports::SqlTarget through_pgpool(const Context& context) {
-  const auto& pgpool = context.cluster.pgpool;
-  auto target = role_at(context, context.self, pgpool.user);
-  target.host = kLoopback;
-  target.port = pgpool.port;
-  target.authorities_file.clear();
-  return target;
-}
-
 }  // namespace
 
 void SessionWatch::poll() {
