@@ -58,6 +58,8 @@ def make_backlog(cluster: Cluster, host: str) -> str:
     for statement in BACKLOG.split(";"):
         cluster.on(host, *AS_POSTGRES, "psql", "-XAtqc", statement, seconds=300)
     wait_for(lambda: cluster.sql(host, REPLAYED) == "t", 120)
+    # A later scenario's `verify` would report the setting. Without a reload, the running server keeps it.
+    cluster.sql(host, "ALTER SYSTEM RESET max_wal_size")
     return cluster.sql(host, "SELECT pg_size_pretty(pg_current_wal_lsn() - redo_lsn) "
                              "FROM pg_control_checkpoint()")
 
