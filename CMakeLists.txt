@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 # galaxy.yml is the single source of the version.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS galaxy.yml)
 file(STRINGS galaxy.yml PGMAHOUT_GALAXY_VERSION REGEX "^version: ")
@@ -6,9 +6,12 @@ string(REGEX REPLACE "^version: " "" PGMAHOUT_GALAXY_VERSION "${PGMAHOUT_GALAXY_
 project(pgmahout VERSION ${PGMAHOUT_GALAXY_VERSION} LANGUAGES CXX
         DESCRIPTION "PostgreSQL high availability for people with three machines")
 
+include(cmake/Compiler.cmake)
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# No source is a module, and a source that is scanned for them stays out of the unity build.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
@@ -16,8 +19,7 @@ endif()
 
 option(PGMAHOUT_TESTS "Build the unit tests" ON)
 # A newer compiler and newer headers warn of other things, which must not stop a user's build.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-  set(PGMAHOUT_NEWER_COMPILER ON)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 17)
   option(PGMAHOUT_WERROR "Treat warnings as errors" OFF)
 else()
   option(PGMAHOUT_WERROR "Treat warnings as errors" ON)

@@ -1,4 +1,4 @@
-# Everything comes from the distribution. libssh, libpq, libcurl and OpenSSL are linked dynamically. yaml-cpp and
+# Every library is the distribution's. libssh, libpq, libcurl and OpenSSL are linked dynamically. yaml-cpp and
 # libidn are linked statically, fmt and spdlog are one source each (fmt.cpp, spdlog.cpp), and CLI11,
 # nlohmann-json and mustache are headers only, because their shared libraries are missing or change their
 # names between Debian 12, Debian 13 and Ubuntu 24.04, and one package shall run on all three.

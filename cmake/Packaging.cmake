@@ -32,11 +32,10 @@ set(CPACK_DEBIAN_PACKAGE_SECTION database)
 set(CPACK_DEBIAN_PACKAGE_HOMEPAGE "https://pgmahout.invalid")
 # Written out, not taken from dpkg-shlibdeps: Ubuntu 24.04 and Debian 13 renamed libssh-4 and
 # libssl3 for the 64-bit time_t transition, and the shared objects' names stayed the same.
-# LibraryBounds.cmake adds the C and C++ libraries.
+# LibraryBounds.cmake adds the C library.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
 set(CPACK_OBJDUMP_EXECUTABLE ${CMAKE_OBJDUMP})
 set(CPACK_PGMAHOUT_PROGRAMS ${CMAKE_BINARY_DIR}/tools/pgmahout ${CMAKE_BINARY_DIR}/tools/on_node)
-string(REGEX MATCH "^[0-9]+" CPACK_PGMAHOUT_COMPILER ${CMAKE_CXX_COMPILER_VERSION})
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
   "libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS

@@ -12,15 +12,6 @@ endif()
 if(PGMAHOUT_WERROR)
   target_compile_options(pgmahout_options INTERFACE -Werror)
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # g++ 12 reports std::string and std::variant internals as maybe-uninitialized and overlapping
-  # when it inlines them under the sanitizers (GCC bugs 105562 and 105651): not our code.
-  target_compile_options(pgmahout_options INTERFACE -Wno-maybe-uninitialized -Wno-restrict)
-endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  # std::ranges::stable_sort of libstdc++ 12 calls a function that the same library deprecates.
-  target_compile_options(pgmahout_options INTERFACE -Wno-deprecated-declarations)
-endif()
 if(PGMAHOUT_SANITIZE)
   # float-cast-overflow is undefined behaviour that "undefined" leaves out.
   target_compile_options(pgmahout_options INTERFACE

@@ -73,6 +73,32 @@ install_packages() {
   }
 }
 
+# is_at_least VERSION COMMAND...: whether the first version that the command prints is that new.
+is_at_least() {
+  local wanted=$1 found
+  shift
+  found=$("$@" 2>/dev/null | grep -Eo -m 1 '[0-9]+(\.[0-9]+)*') && dpkg --compare-versions "$found" ge "$wanted"
+}
+
+# use_toolchain PRESET: takes this machine's GCC and CMake, or conda-forge's where those are too old.
+use_toolchain() {
+  # Without this, CMake would prefer c++, which may be another compiler.
+  export CXX=${CXX:-g++}
+  local place="$root/build/toolchain" compiler=$CXX oldest=16
+  [ "$1" != arm64 ] || place+=-arm64 compiler=aarch64-linux-gnu-g++ oldest=15
+  if ! is_at_least "$oldest" "$compiler" -dumpversion || ! is_at_least 4.4 cmake --version; then
+    [ -d "$place/programs" ] || command -v micromamba >/dev/null ||
+      refuse "the build needs $compiler $oldest and CMake 4.4, or newer. Put them on the PATH, or install micromamba, which then fetches them"
+    "$root/cmake/fetch-toolchain" "$place" "$1" || refuse "micromamba could not install GCC and CMake into $place"
+    PATH=$place/programs:$PATH CXX=g++
+  fi
+}
+
+# The test of drivers runs node-postgres.
+require_node() {
+  is_at_least 26 node --version || refuse "this suite needs Node.js 26 or newer, with npm"
+}
+
 # build PRESET [TARGET...]: configures once, builds, and shows the compiler's words only on failure.
 build() {
   local preset=$1 log="$root/build/$1.log"
@@ -95,6 +121,7 @@ build_tests() {
 # build_package [PRESET]: the .deb that the playbooks install on the nodes.
 build_package() {
   local preset=${1-release}
+  use_toolchain "$preset"
   build "$preset" || return 1
   say "build: package"
   rm -f "$root/build/$preset"/*.deb # of another version

@@ -64,9 +64,8 @@ install(FILES node/programs/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME pgma
 install(FILES node/programs/logrotate.conf DESTINATION /etc/logrotate.d RENAME pgmahout COMPONENT node)
 
 # What a newer system builds shall start on older nodes too.
-if(PGMAHOUT_NEWER_COMPILER AND NOT PGMAHOUT_SANITIZE)
+if(NOT PGMAHOUT_SANITIZE)
   add_library(older_libc OBJECT ${CMAKE_SOURCE_DIR}/cmake/older_libc.cpp)
-  target_link_options(older_libc INTERFACE -static-libstdc++ -static-libgcc)
   target_link_libraries(pgmahout PRIVATE older_libc)
   target_link_libraries(on_node PRIVATE older_libc)
 endif()

@@ -18,15 +18,19 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests of compatibility build earlier releases
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3 # for GCC and CMake
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: sudo ./test
       - if: failure()
         run: sudo chmod -R a+rX build/test-logs
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs
           path: build/test-logs
@@ -36,17 +40,22 @@ jobs:
     container: debian:12 # its packages suit every newer system
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
+      - run: apt-get -q update && apt-get -q install -y ca-certificates
+      - uses: mamba-org/setup-micromamba@v3 # for GCC and CMake
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: ./package
       - run: ./package arm64
       - run: ./package manual
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: |
             build/release/*.deb
             build/arm64/*.deb
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: manual
           path: build/manual
@@ -60,7 +69,11 @@ jobs:
         system: [ubuntu24, debian13]
         stack: [pgpool, patroni]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3 # for GCC and CMake
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: sudo tests/platforms/real-pgdg ${{ matrix.system }} ${{ matrix.stack }}

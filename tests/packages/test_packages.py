@@ -14,8 +14,7 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = ROOT / "build/release"
-# Where the symbols of a library's version came in, by the package's version.
-CAME_WITH = {"GLIBCXX_3.4.28": "10", "GLIBCXX_3.4.29": "11", "GLIBCXX_3.4.30": "12", "GLIBCXX_3.4.31": "13"}
+PROGRAMS = ("usr/bin/pgmahout", "usr/libexec/pgmahout/on_node")
 COLLECTION = "usr/share/ansible/collections"
 INVENTORY = "postgres: {hosts: {n1: {ansible_connection: local}, n2: {ansible_connection: local}}}\n"
 
@@ -132,14 +131,24 @@ def test_what_is_linked_is_depended_on(folder: Path) -> None:
     """The packages are refused where the executables would not start."""
     for name, program in (("pgmahout", "usr/bin/pgmahout"), ("pgmahout-node", "usr/libexec/pgmahout/on_node")):
         depends = said("dpkg-deb", "--field", package(name), "Depends")
-        symbols = set(re.findall(r"\((GLIBC\w*_[\d.]+)\)", said("objdump", "-T", unpacked(name, folder) / program)))
-        needed = {"libc6": [word.partition("_")[2] for word in symbols if word.startswith("GLIBC_")],
-                  "libstdc++6": [CAME_WITH.get(word, "0") for word in symbols if word.startswith("GLIBCXX_")]}
-        for library, versions in needed.items():
-            stated = re.search(rf"{re.escape(library)} \(>= ([\d.]+)\)", depends)
-            newest = max(versions, key=lambda text: [int(part) for part in text.split(".")], default=None)
-            # A newer compiler builds the C++ library in.
-            expect((stated and stated[1]) == newest, f"{name} needs {library} {newest}, and says {depends}")
+        versions = re.findall(r"\(GLIBC_([\d.]+)\)", said("objdump", "-T", unpacked(name, folder) / program))
+        newest = max(versions, key=lambda text: [int(part) for part in text.split(".")])
+        expect(f"libc6 (>= {newest})" in depends, f"{name} needs libc6 {newest}, and says {depends}")
+
+
+@pytest.mark.parametrize("program", (*PROGRAMS, "usr/libexec/pgmahout/rewind_filter.so"))
+def test_nothing_of_the_compiler_is_loaded(folder: Path, program: str) -> None:
+    """A node has an older C++ library, and whoever makes the builder's directory there must not get in by that."""
+    headers = said("objdump", "-p", unpacked("pgmahout-node", folder) / program)
+    found = re.findall(r"NEEDED +lib(?:stdc\+\+|gcc_s|atomic).*|R(?:UN)?PATH.*", headers)
+    expect("libpq" in headers and not found, f"{program} has {found}")
+
+
+@pytest.mark.parametrize("program", PROGRAMS)
+def test_no_wait_is_timed_by_the_wall_clock(folder: Path, program: str) -> None:
+    """It would last an hour longer when the clock is set back by an hour."""
+    waits = re.findall(r"pthread_cond_\w+wait", said("objdump", "-T", unpacked("pgmahout-node", folder) / program))
+    expect(waits == ["pthread_cond_clockwait"], f"{program} waits with {waits}")
 
 
 def test_the_rpm_requires_nothing_that_only_debian_has(folder: Path) -> None:

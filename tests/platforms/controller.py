@@ -46,8 +46,12 @@ class Controller:
         self.file("pgmahout").mkdir()
         subprocess.run(["xargs", "-0", "cp", "--parents", "--no-dereference", "-t", self.file("pgmahout")],
                        input=names, cwd=ROOT, check=True)
-        self.shared.append(must("ccache", "--get-config", "cache_dir").strip())
-        must(*self.argv("env", f"CCACHE_DIR={self.shared[-1]}", "pgmahout/package"))
+        if not shutil.which("micromamba"):
+            raise Failed("this suite needs micromamba, to install GCC and CMake from conda-forge")
+        toolchain, cache = images.CACHE_ROOT / "toolchain", must("ccache", "--get-config", "cache_dir").strip()
+        must(ROOT / "cmake/fetch-toolchain", toolchain)
+        self.shared += [toolchain, cache]
+        must(*self.argv("env", f"CCACHE_DIR={cache}", f"PATH={toolchain}/programs:{PATH}", "pgmahout/package"))
         return next(self.file("pgmahout/build/release").glob("pgmahout_*.deb"))
 
     def install(self, package=None):

@@ -161,6 +161,19 @@ def test_which_systems_are_accepted(tmp_path, system, version, code, said):
     assert said in done.stdout if said else not done.stdout
 
 
+@pytest.mark.parametrize("gcc, cmake, code", (("16.2.0", "4.4.0", 0), ("17", "4.10.1", 0), ("12", "4.4.0", 2), ("16", "3.31.6", 2)))
+def test_which_compilers_are_accepted_without_micromamba(tmp_path, gcc, cmake, code):
+    for name, words in (("g++", gcc), ("cmake", f"cmake version {cmake}")):
+        (tmp_path / name).write_text(f"#!/bin/sh\necho {words}\n")
+        (tmp_path / name).chmod(0o755)
+    for name in ("grep", "dpkg", "basename"):
+        (tmp_path / name).symlink_to(f"/usr/bin/{name}")
+    done = subprocess.run(["/bin/bash", "-c", 'root=$PATH; . tests/support.sh; use_toolchain release', "test"], cwd=ROOT,
+                          env={"PATH": tmp_path}, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    assert done.returncode == code
+    assert "needs g++ 16 and CMake 4.4" in done.stdout if code else not done.stdout
+
+
 def test_stale_runs_what_fits(root):
     assert main(root, ["--stale", "--minutes", "10"]) == 0
     assert [state(root, name) for name in ("short", "long-1")] == [CURRENT, NEVER_RUN]
