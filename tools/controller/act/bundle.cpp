@@ -47,7 +47,7 @@ class Workplace {
 
 // Some of the paths come from the nodes.
 bool stays_inside(const fs::path& path) {
-  return !path.empty() && path.is_relative() && std::ranges::find(path, "..") == path.end();
+  return !path.empty() && path.is_relative() && !std::ranges::contains(path, "..");
 }
 
 // Any file may quote output of nodes and servers, and the inventory's settings may hold anything.

@@ -32,7 +32,7 @@ RoleAnswer permission(const model::Result<void>& allowed) {
 RoleJson deployed_members(const RoleJson& nodes, const std::vector<std::string>& holders) {
   RoleJson members = RoleJson::object();
   for (const RoleJson& node : nodes)
-    if (std::ranges::count(holders, node.at("name").get<std::string>()) > 0)
+    if (std::ranges::contains(holders, node.at("name").get<std::string>()))
       members.update(node.at("value").value("members", RoleJson::object()));
   return members;
 }

@@ -58,7 +58,7 @@ bool pin(BootstrapWork& work, decide::HostKeyChoice choice) {
   if (!choice.to_ask.empty())
     if (const auto accepted = ask_about(work, choice.to_ask); !accepted)
       return work.give_up({accepted.error()});
-  choice.to_pin.insert(choice.to_pin.end(), choice.to_ask.begin(), choice.to_ask.end());
+  choice.to_pin.append_range(choice.to_ask);
   if (const auto done = act::pin_host_keys(work.cluster.known_hosts_file, choice.to_pin); !done)
     return work.give_up({done.error()});
   for (const auto& key : choice.to_pin)
@@ -80,7 +80,7 @@ bool trust_hosts(BootstrapWork& work) {
       decide::choose_host_keys(work.result.host_keys, *trust, work.cluster.known_hosts_file);
   if (!choice.refusals.empty()) return work.give_up(std::move(choice.refusals));
   if (!work.options.check) return pin(work, std::move(choice));
-  choice.to_ask.insert(choice.to_ask.end(), choice.to_pin.begin(), choice.to_pin.end());
+  choice.to_ask.append_range(choice.to_pin);
   return choice.to_ask.empty() || show_unknown(work, choice.to_ask);
 }
 

@@ -33,8 +33,7 @@ model::OptionHelp help_of(const CLI::Option& option) {
 
 // An option group repeats its parent's --help.
 bool has_option(const model::CommandHelp& command, const std::vector<std::string>& names) {
-  return std::ranges::find(command.options, names, &model::OptionHelp::names) !=
-         command.options.end();
+  return std::ranges::contains(command.options, names, &model::OptionHelp::names);
 }
 
 // CLI11 models option groups as nameless commands, and hides options that have no group.

@@ -21,7 +21,7 @@ struct ReloadOptions {
   std::vector<std::string> nodes;
 
   [[nodiscard]] bool wants(const model::Node& node) const {
-    return nodes.empty() || std::ranges::find(nodes, node.name) != nodes.end();
+    return nodes.empty() || std::ranges::contains(nodes, node.name);
   }
 };
 

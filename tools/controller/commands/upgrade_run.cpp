@@ -153,7 +153,7 @@ class UpgradeRun {
     const auto& said = plan_.proposal.notes;
     const auto again = make_plan({.phase = UpgradePhase::check, .allow_slot_loss = true}).proposal;
     for (const auto& note : again.notes)
-      if (std::ranges::count(said, note) == 0)
+      if (!std::ranges::contains(said, note))
         print_step(options_.change, std::string(model::kNoteStep) + note);
     record_.may_lose_slots = options_.wish.allow_slot_loss;
     summary_ = fmt::format("the upgrade is prepared; next: pgmahout upgrade {}",

@@ -264,16 +264,13 @@ constexpr std::array<std::string_view, 18> kSuggestedByUs{"datestyle",
                                                           "wal_buffers",
                                                           "work_mem"};
 
-bool is_one_of(const auto& names, std::string_view name) {
-  return std::ranges::find(names, name) != names.end();
-}
-
 bool is_kept(const std::string& name, const model::FoundParameter& parameter) {
-  if (is_one_of(kDecidedByUs, name) || name.starts_with("recovery_target")) return false;
+  if (std::ranges::contains(kDecidedByUs, name) || name.starts_with("recovery_target"))
+    return false;
   if (name == "wal_level") return parameter.value == "logical";
   if (name == "archive_command" || name == "archive_library")
     return parameter.is_set && !parameter.value.empty() && parameter.value != "(disabled)";
-  return parameter.is_set || is_one_of(kSuggestedByUs, name);
+  return parameter.is_set || std::ranges::contains(kSuggestedByUs, name);
 }
 
 // Whether Pgpool-II understands every name in the list.
@@ -354,7 +351,7 @@ std::vector<model::HbaRule> pool_rules(const model::FoundServer& found) {
     model::HbaRule own = rule;
     own.type = "host";
     own.options.clear();
-    if (is_one_of(kByPassword, rule.method))
+    if (std::ranges::contains(kByPassword, rule.method))
       own.method = "scram-sha-256";
     else if (rule.method != "reject")
       continue;

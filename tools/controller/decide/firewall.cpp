@@ -9,7 +9,7 @@ namespace pgmahout::decide {
 namespace {
 
 void add_number(FirewallPorts::Numbers& list, std::uint16_t number) {
-  if (std::ranges::count(list, number) == 0) list.push_back(number);
+  if (!std::ranges::contains(list, number)) list.push_back(number);
 }
 
 void add_ports(FirewallPorts& firewall, const std::vector<model::ServicePort>& ports) {

@@ -149,9 +149,8 @@ std::vector<OpenHole> open_holes(Program program, std::string_view text,
   for (const KnownHole& hole : kKnownHoles) {
     if (hole.program != program || !is_open(hole, version)) continue;
     std::vector<std::string_view> names(hole.names.begin(), hole.names.end());
-    std::erase_if(names, [&](std::string_view name) {
-      return std::ranges::find(in_changelog, name) != in_changelog.end();
-    });
+    std::erase_if(names,
+                  [&](std::string_view name) { return std::ranges::contains(in_changelog, name); });
     if (names.empty()) continue;
     open.push_back({fmt::format("{} {}: {} ({}, published {}); {}; {}", program_name(program),
                                 text.substr(0, text.find(' ')), hole.harm, fmt::join(names, ", "),

@@ -6,7 +6,7 @@ namespace pgmahout::decide {
 
 void Outcome::merge(const Outcome& other) {
   verdict = std::max(verdict, other.verdict);
-  evidence.insert(evidence.end(), other.evidence.begin(), other.evidence.end());
+  evidence.append_range(other.evidence);
 }
 
 void Outcome::merge(const std::string& node, Outcome other) {

@@ -76,7 +76,7 @@ template <typename Input>
 template <typename Row>
 [[nodiscard]] std::vector<Row> all_rows(std::initializer_list<std::span<const Row>> subjects) {
   std::vector<Row> rows;
-  for (const auto subject : subjects) rows.insert(rows.end(), subject.begin(), subject.end());
+  for (const auto subject : subjects) rows.append_range(subject);
   return rows;
 }
 

@@ -26,10 +26,6 @@ NodeNames probed_where(const std::vector<ProbedNode>& nodes, const Test& test) {
   return names;
 }
 
-bool is_named(const NodeNames& names, const std::string& name) {
-  return std::ranges::find(names, name) != names.end();
-}
-
 bool holds_data(const ProbedNode& node) { return node.data == model::DataState::cluster; }
 
 bool is_probed_writer(const ProbedNode& node) { return node.server && !node.server->in_recovery; }
@@ -131,7 +127,7 @@ model::Result<void> check_adoption(const model::Cluster& cluster, const SitePlan
                               cluster.adopt, cluster.postgresql.data_directory),
                   "let pgmahout init --adopt describe the server, or remove pgmahout_adopt for a "
                   "new cluster");
-  if (plan.adopting.empty() || is_named(plan.adopting, cluster.adopt)) return {};
+  if (plan.adopting.empty() || std::ranges::contains(plan.adopting, cluster.adopt)) return {};
   return refuse(fmt::format("the standby on {} was made by hand, and can only be adopted together "
                             "with its primary",
                             fmt::join(plan.adopting, ", ")),
@@ -178,7 +174,7 @@ model::Result<void> check_members(const model::SiteRun& run, const SitePlan& pla
 
 model::Result<void> check_tags(const model::SiteRun& run, const SitePlan& plan) {
   if (const auto* witness = run.cluster.witness();
-      witness != nullptr && is_named(plan.holders, witness->name))
+      witness != nullptr && std::ranges::contains(plan.holders, witness->name))
     return refuse(witness->name + " holds the data of a server, and cannot become a witness",
                   "take it out with playbooks/retire_node.yml and playbooks/remove_node.yml, and "
                   "add a fresh machine as the witness");
@@ -190,7 +186,7 @@ model::Result<void> check_tags(const model::SiteRun& run, const SitePlan& plan) 
 }
 
 bool is_bystander(const ProbedNode& primary, const std::string& name) {
-  return primary.deployed && is_named(primary.deployed->bystanders, name);
+  return primary.deployed && std::ranges::contains(primary.deployed->bystanders, name);
 }
 
 // Patroni takes a standby out of its quorum safely by itself.
@@ -213,8 +209,9 @@ model::Result<std::string> running_primary(const model::SiteRun& run, const Node
   std::vector<ServerSketch> servers;
   for (const ProbedNode& node : run.nodes)
     if (node.server)
-      servers.push_back({node.name, node.server->in_recovery, node.server->timeline,
-                         is_named(writer.server->streaming, node.name) ? writer.name : ""});
+      servers.push_back(
+          {node.name, node.server->in_recovery, node.server->timeline,
+           std::ranges::contains(writer.server->streaming, node.name) ? writer.name : ""});
   if (present_primary(observation_of(servers), run.cluster.replication) != nullptr)
     return writer.name;
   return refuse(writer.name + " accepts writes, but other nodes have WAL that it lacks",
@@ -304,8 +301,7 @@ model::Result<SitePlan> plan_site(const model::SiteRun& run) {
       .missing = {},
       .narrows = narrows(run)};
   for (const auto& [name, id] : deployed_ids(run))
-    if (std::ranges::find(run.nodes, name, &ProbedNode::name) == run.nodes.end())
-      plan.missing.push_back(name);
+    if (!std::ranges::contains(run.nodes, name, &ProbedNode::name)) plan.missing.push_back(name);
   plan.follows = plan.writers.empty() && std::ranges::any_of(run.nodes, [](const ProbedNode& node) {
                    return node.fence == model::kOtherSiteLeads;
                  });
@@ -334,7 +330,7 @@ model::Result<void> may_join(const std::string& name, const std::vector<ProbedNo
     return refuse("another node must be primary before " + name + " joins", "see pgmahout status");
   const auto absent = probed_where(nodes, [&](const ProbedNode& node) {
     return node.name != name && node.name != primary->name && !is_bystander(*primary, node.name) &&
-           !is_named(primary->server->streaming, node.name);
+           !std::ranges::contains(primary->server->streaming, node.name);
   });
   if (!absent.empty())
     return refuse(fmt::format("all other nodes must stream from {} before {} joins, and these do "
@@ -353,8 +349,9 @@ model::Result<void> may_leave(const Leaving& leaving) {
   if (!leaving.findings)
     return refuse(
         "pgmahout status on " + leaving.primary + " gave no answer: " + leaving.status_error, "");
-  const bool silent = is_named(*leaving.findings, "node.silent");
-  if (is_named(*leaving.findings, "node.held") || (silent && leaving.declared_gone)) return {};
+  const bool silent = std::ranges::contains(*leaving.findings, "node.silent");
+  if (std::ranges::contains(*leaving.findings, "node.held") || (silent && leaving.declared_gone))
+    return {};
   if (silent)
     return refuse(leaving.node + " does not answer",
                   "if it never comes back, add -e node_is_gone=true");

@@ -103,7 +103,7 @@ std::vector<std::size_t> Groups::groups_of(std::size_t host) const {
     open.pop_back();
     if (!seen.insert(current).second) continue;
     const auto& parents = groups_[current].parents;
-    open.insert(open.end(), parents.begin(), parents.end());
+    open.append_range(parents);
   }
   seen.erase(kAll);
   std::vector<std::size_t> sorted(seen.begin(), seen.end());

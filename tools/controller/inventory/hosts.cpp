@@ -69,7 +69,7 @@ settings::Variables read_extra_vars(const std::vector<std::string>& given, const
 
 std::vector<std::filesystem::path> inventories_of(const HostsQuery& query) {
   std::vector<std::filesystem::path> all{query.inventory};
-  all.insert(all.end(), query.more_inventories.begin(), query.more_inventories.end());
+  all.append_range(query.more_inventories);
   return all;
 }
 

@@ -31,7 +31,7 @@ struct Files {
 
 std::vector<fs::path> inventories_of(const LoadOptions& options) {
   std::vector<fs::path> all{options.inventory};
-  all.insert(all.end(), options.more_inventories.begin(), options.more_inventories.end());
+  all.append_range(options.more_inventories);
   return all;
 }
 

@@ -16,7 +16,7 @@ std::unexpected<model::Error> cannot_copy(std::string what, std::string hint) {
 
 model::Result<void> check_apart(const model::Cluster& original, const model::Cluster& copy) {
   for (const auto& node : copy.nodes)
-    if (std::ranges::count(original.nodes, node.address, &model::Node::address) > 0)
+    if (std::ranges::contains(original.nodes, node.address, &model::Node::address))
       return cannot_copy("both inventories have the node " + node.address,
                          "a copy needs machines of its own; pgmahout restore goes back in place");
   if (!copy.entrance.address.empty() && copy.entrance.address == original.entrance.address)

@@ -120,7 +120,7 @@ References::Result References::follow(const std::string& name, const Place& plac
   if (const auto known = done_.find(name); known != done_.end()) return known->second;
   const auto variable = variables_->find(name);
   if (variable == variables_->end()) return no_variable(place, name);
-  if (std::ranges::find(open_, name) != open_.end())
+  if (std::ranges::contains(open_, name))
     return refuse(place, fmt::format("the variables refer to each other in a circle: {} -> {}",
                                      fmt::join(open_, " -> "), name));
   if (open_.size() >= kMaximumDepth) return refuse(place, "the references are nested too deeply");

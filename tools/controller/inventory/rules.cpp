@@ -59,7 +59,7 @@ std::vector<Rule> all_rules() {
         rules::parameter_rules(), rules::adoption_rules(), rules::tls_rules(),
         rules::backup_rules(), rules::monitoring_rules(), rules::stack_rules(),
         rules::proxmox_rules(), rules::other_site_rules()})
-    rules.insert(rules.end(), part.begin(), part.end());
+    rules.append_range(part);
   return rules;
 }
 

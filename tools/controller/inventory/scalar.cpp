@@ -25,7 +25,7 @@ bool all_in(std::string_view text, std::string_view allowed) {
 }
 
 bool is_one_of(std::string_view text, std::initializer_list<std::string_view> words) {
-  return std::ranges::find(words, text) != words.end();
+  return std::ranges::contains(words, text);
 }
 
 // Removes a leading sign and returns -1.0 or 1.0.

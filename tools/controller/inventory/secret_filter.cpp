@@ -57,8 +57,7 @@ bool is_known_name(std::string_view name) {
   constexpr std::array<std::string_view, 8> kFields{
       "children", "database", "address", "method", "options", "attributes", "groups", "password"};
   return (name.starts_with("ansible_") && std::ranges::all_of(name, is_name_letter)) ||
-         settings::find_setting(name) != nullptr ||
-         std::ranges::find(kFields, name) != kFields.end();
+         settings::find_setting(name) != nullptr || std::ranges::contains(kFields, name);
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ bool is_ignored(const std::string& name) {
   constexpr std::array<std::string_view, 13> kEndings{".pyc", ".pyo", ".swp",  ".bak", "~",
                                                       ".rpm", ".md",  ".txt",  ".rst", ".orig",
                                                       ".ini", ".cfg", ".retry"};
-  return name.starts_with('.') || std::ranges::find(kNames, name) != kNames.end() ||
+  return name.starts_with('.') || std::ranges::contains(kNames, name) ||
          std::ranges::any_of(kEndings, [&](auto ending) { return name.ends_with(ending); });
 }
 

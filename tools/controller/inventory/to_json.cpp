@@ -42,7 +42,7 @@ struct ToJson {
 bool is_internal(const std::string& name) {
   constexpr std::array<std::string_view, 5> kNames{"inventory_dir", "inventory_file", "groups",
                                                    "group_names", "inventory_hostname"};
-  return std::ranges::find(kNames, name) != kNames.end();
+  return std::ranges::contains(kNames, name);
 }
 
 // The files of these variables that are encrypted as a whole.

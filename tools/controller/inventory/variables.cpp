@@ -41,7 +41,7 @@ void collect(const fs::path& directory, int depth, std::vector<fs::path>& files)
     const fs::path path = directory / name;
     if (fs::is_directory(path, failure)) {
       if (extension.empty()) collect(path, depth + 1, files);
-    } else if (std::ranges::find(kExtensions, extension) != kExtensions.end()) {
+    } else if (std::ranges::contains(kExtensions, extension)) {
       files.push_back(path);
     }
   }

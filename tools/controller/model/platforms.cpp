@@ -34,7 +34,7 @@ bool is_enterprise_linux(const std::string& os_id) {
   // By /etc/os-release, then by Ansible.
   constexpr std::array<std::string_view, 7> kNames{"almalinux", "rocky",  "rhel",       "centos",
                                                    "ol",        "redhat", "oraclelinux"};
-  return std::ranges::count(kNames, os_id) > 0;
+  return std::ranges::contains(kNames, os_id);
 }
 
 bool uses_pgpool(const Combination& combination) {

@@ -20,7 +20,7 @@ constexpr std::string_view kMarkBegins = "pgmahout-mark: ";
 bool is_disk(const std::string& key, const std::string& value) {
   constexpr std::array<std::string_view, 4> kBuses{"scsi", "virtio", "sata", "ide"};
   const std::size_t digit = key.find_first_of("0123456789");
-  return digit != std::string::npos && std::ranges::count(kBuses, key.substr(0, digit)) > 0 &&
+  return digit != std::string::npos && std::ranges::contains(kBuses, key.substr(0, digit)) &&
          field_of(value, "media") != "cdrom" && !value.contains("cloudinit");
 }
 
@@ -37,7 +37,7 @@ void add_bridge(const ProxmoxState& state, const std::string& bridge,
   const bool is_listed = std::ranges::any_of(
       state.hosts, [&](const ProxmoxHost& host) { return host.bridges.contains(bridge); });
   if ((!is_listed || state.rights.contains(path)) &&
-      std::ranges::count(needed, path, &NeededRights::path) == 0)
+      !std::ranges::contains(needed, path, &NeededRights::path))
     needed.push_back({path, "pgmahout-bridge", {"SDN.Use"}});
 }
 
@@ -82,7 +82,7 @@ std::vector<std::string> ProxmoxVm::disks() const {
   for (const auto& key : split_at(field_of(setting("boot"), "order"), ';'))
     if (config.contains(key) && is_disk(key, setting(key))) keys.push_back(key);
   for (const auto& [key, value] : config)
-    if (is_disk(key, value) && std::ranges::count(keys, key) == 0) keys.push_back(key);
+    if (is_disk(key, value) && !std::ranges::contains(keys, key)) keys.push_back(key);
   return keys;
 }
 

@@ -113,7 +113,7 @@ std::vector<std::string> key_files(const Options& options, const Tokens& tokens)
   std::vector<std::string> files;
   const auto [begin, end] = options.equal_range("identityfile");
   for (auto each = begin; each != end; ++each)
-    if (std::ranges::find(kUsualKeys, each->second) == kUsualKeys.end())
+    if (!std::ranges::contains(kUsualKeys, each->second))
       files.push_back(inventory::expand_home(expanded(each->second, tokens)).string());
   return files;
 }

@@ -61,7 +61,7 @@ std::vector<std::string> switchover_steps(const model::Cluster& cluster,
             "start as a standby: " + from.name};
   auto plan = secure(from.id, true, seen);
   const auto promotion = promote(to.id, from.id, seen);
-  plan.steps.insert(plan.steps.end(), promotion.steps.begin(), promotion.steps.end());
+  plan.steps.append_range(promotion.steps);
   auto steps = sentences(plan, cluster);
   steps.push_back("start as a standby and attach to " + stack.manager + ": " + from.name);
   return steps;

@@ -73,9 +73,9 @@ void keep_extensions(const Subject& subject, model::Parameters& parameters) {
   auto used = subject.origin ? subject.origin->source.extensions : std::vector<std::string>{};
   for (const auto& extension : subject.cluster.postgresql.extensions)
     used.push_back(extension.name);
-  if (std::ranges::count(used, "pg_stat_statements") > 0)
+  if (std::ranges::contains(used, "pg_stat_statements"))
     parameters.try_emplace("pg_stat_statements.track", "top");
-  if (std::ranges::count(used, "pgaudit") > 0) parameters.try_emplace("pgaudit.log", "none");
+  if (std::ranges::contains(used, "pgaudit")) parameters.try_emplace("pgaudit.log", "none");
 }
 
 model::Result<model::Parameters> pod_parameters(const Subject& subject) {

@@ -73,7 +73,7 @@ void omit_own_roles(const Subject& subject, Omissions& out) {
 
 void omit_content(const Subject& subject, Omissions& out) {
   const auto& postgresql = subject.cluster.postgresql;
-  out.add(std::ranges::count(postgresql.hba_rules, "local", &model::HbaRule::type) > 0,
+  out.add(std::ranges::contains(postgresql.hba_rules, "local", &model::HbaRule::type),
           "access rules of the type local");
   out.add(subject.cluster.pooler.wanted && !postgresql.hba_rules.empty(),
           "pgmahout_postgresql_hba at the Pooler: its rules see the Pooler's address");

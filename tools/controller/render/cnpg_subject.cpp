@@ -33,7 +33,7 @@ std::vector<std::string> Subject::admitted_networks() const {
 std::string Subject::role_in_pods(const std::string& role) const {
   if (role == cluster.postgresql.superuser) return "postgres";
   const bool is_listed =
-      std::ranges::count(cluster.postgresql.users, role, &model::DatabaseUser::name) > 0;
+      std::ranges::contains(cluster.postgresql.users, role, &model::DatabaseUser::name);
   return is_listed || role.starts_with("pg_") ? role : "";
 }
 

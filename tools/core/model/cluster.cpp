@@ -38,7 +38,7 @@ int Cluster::confirmers_beside(int primary) const {
 
 std::vector<std::string> Cluster::networks() const {
   std::vector<std::string> all{network};
-  all.insert(all.end(), other_networks.begin(), other_networks.end());
+  all.append_range(other_networks);
   return all;
 }
 

@@ -51,7 +51,7 @@ std::string setting_text(const Value& value) {
 template <typename Value>
 void read_setting(const std::string& text, Value& value) {
   if constexpr (std::is_enum_v<Value>) {
-    if (std::ranges::count(kNames<Value>, text) > 0) value = value_of<Value>(text);
+    if (std::ranges::contains(kNames<Value>, text)) value = value_of<Value>(text);
   } else if constexpr (std::is_same_v<Value, bool>) {
     value = text == "true";
   } else if constexpr (std::is_integral_v<Value>) {

@@ -225,9 +225,9 @@ ServerNames server_names(const Cluster& cluster, const Node& node) {
   // them.
   auto further = entrance_hosts(cluster);
   further.insert(further.end(), {"localhost", "127.0.0.1", "::1"});
-  further.insert(further.end(), cluster.tls.names.begin(), cluster.tls.names.end());
+  further.append_range(cluster.tls.names);
   for (const auto& name : further)
-    if (std::ranges::find(server.names, name) == server.names.end()) server.names.push_back(name);
+    if (!std::ranges::contains(server.names, name)) server.names.push_back(name);
   return server;
 }
 

@@ -157,7 +157,7 @@ AccessField address_field(const std::string& text) {
 }
 
 bool Access::asks_only_for_password() const {
-  return options.empty() && std::ranges::count(kPasswordMethods, method) > 0;
+  return options.empty() && std::ranges::contains(kPasswordMethods, method);
 }
 
 AccessList access_list(const std::vector<HbaLine>& lines) {

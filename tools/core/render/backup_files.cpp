@@ -198,7 +198,7 @@ Files backup(const Subject& subject) {
       auto files = build({cluster, subject.node, subject.layout});
       if (!files) return files;
       for (auto& file : *files)
-        if (std::ranges::count(all, file.destination, &RenderedFile::destination) == 0)
+        if (!std::ranges::contains(all, file.destination, &RenderedFile::destination))
           all.push_back(std::move(file));
     }
   return all;

@@ -13,8 +13,7 @@ namespace {
 
 std::optional<std::vector<std::string>> admitted_by_server(const model::Cluster& cluster) {
   auto networks = password_networks(cluster);
-  networks.insert(networks.end(), cluster.kubernetes.networks.begin(),
-                  cluster.kubernetes.networks.end());
+  networks.append_range(cluster.kubernetes.networks);
   if (cluster.other_site.may_follow_us())
     for (const auto& address : cluster.other_site.addresses)
       networks.push_back(host_network(address));
@@ -48,7 +47,7 @@ std::map<std::uint16_t, std::vector<std::string>> networks_by_client_port(
     if (!networks) continue;
     auto& list = ports[port.number];
     for (const auto& each : *networks)
-      if (auto text = address_field(each).text; std::ranges::count(list, text) == 0)
+      if (auto text = address_field(each).text; !std::ranges::contains(list, text))
         list.push_back(std::move(text));
   }
   return ports;

@@ -80,8 +80,7 @@ HbaLine local_users() { return {"local", "all", "all", "", kScram, ""}; }
 // If true, the inventory's "local" rules must precede our catch-all "local" rule.
 bool has_local_rules(const model::Cluster& cluster) {
   return !cluster.adopt.empty() ||
-         std::ranges::find(cluster.postgresql.hba_rules, "local", &model::HbaRule::type) !=
-             cluster.postgresql.hba_rules.end();
+         std::ranges::contains(cluster.postgresql.hba_rules, "local", &model::HbaRule::type);
 }
 
 // peer maps the OS user to the role of the same name; with another superuser, by pg_ident.conf.
@@ -340,8 +339,7 @@ Result<std::vector<HbaLine>> rules_for_clients(const model::Cluster& cluster) {
   const auto blocks = of_users(cluster);
   if (!blocks) return std::unexpected(blocks.error());
   std::vector<HbaLine> lines;
-  for (const auto& block : encrypted(*blocks, cluster))
-    lines.insert(lines.end(), block.lines.begin(), block.lines.end());
+  for (const auto& block : encrypted(*blocks, cluster)) lines.append_range(block.lines);
   return lines;
 }
 

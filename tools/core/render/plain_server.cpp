@@ -22,7 +22,7 @@ model::Result<std::string> plain_parameters(const Subject& subject, const Render
   std::string text =
       "# The parameters that this server had in the cluster " + subject.cluster.name + ".\n";
   for (auto [name, value] : ours.parameters) {
-    if (std::ranges::count(kOfTheCluster, name) > 0 && !given.contains(name) &&
+    if (std::ranges::contains(kOfTheCluster, name) && !given.contains(name) &&
         !(archives && name == "archive_mode"))
       continue;
     if (value.starts_with(subject.layout.tls))

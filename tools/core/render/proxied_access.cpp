@@ -82,9 +82,7 @@ bool widen_for_pool(Access& rule) {
 
 AccessField role_field(const std::string& name) { return {.text = quote_hba(name).value_or(name)}; }
 
-void append(AccessList& list, const AccessList& more) {
-  list.insert(list.end(), more.begin(), more.end());
-}
+void append(AccessList& list, const AccessList& more) { list.append_range(more); }
 
 /// What the server sees of the clients of a pool.
 struct PoolSessions {
@@ -190,7 +188,7 @@ std::string who_is_missed(const AccessList& list) {
     std::string login = rule.user.is_all() ? "all other roles" : rule.user.text;
     if (!rule.database.is_all()) login += " in the database " + rule.database.text;
     if (!rule.address.is_all()) login += " from " + rule.address.text;
-    if (std::ranges::count(logins, login) == 0) logins.push_back(std::move(login));
+    if (!std::ranges::contains(logins, login)) logins.push_back(std::move(login));
   }
   return fmt::format("{}", fmt::join(logins, "; "));
 }
@@ -292,7 +290,7 @@ std::vector<std::string> shut_out_clients(const model::Cluster& cluster) {
     add_pool(cluster.pooler.port, at_pooler(cluster, access_list(*server)));
   if (model::traits_of(cluster).has_pools && !cluster.pgpool.is_for_nodes_only) {
     add_pool(cluster.pgpool.port, at_pgpool(cluster, access_list(*server)));
-    if (std::ranges::count(cluster.pgpool.hba_rules, "trust", &model::HbaRule::method) > 0)
+    if (std::ranges::contains(cluster.pgpool.hba_rules, "trust", &model::HbaRule::method))
       sentences.push_back(
           fmt::format("port {} asks for a password also where pgmahout_pool_hba says trust",
                       cluster.pgpool.port));

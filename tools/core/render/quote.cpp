@@ -116,8 +116,7 @@ Result<std::string> quote_hba(std::string_view value) {
   if (const auto why = breaks_a_line(value); !why.empty()) return cannot_carry("pg_hba.conf", why);
   constexpr std::array<std::string_view, 6> keywords{"all",       "sameuser", "samerole",
                                                      "samegroup", "samehost", "samenet"};
-  const bool keyword =
-      value == "replication" || std::ranges::find(keywords, value) != keywords.end();
+  const bool keyword = value == "replication" || std::ranges::contains(keywords, value);
   if (!keyword && !value.empty() && is_letter(value.front()) && all_of(value, "-.$"))
     return std::string(value);
   return "\"" + escape(value, "\"", '"') + "\"";

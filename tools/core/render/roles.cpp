@@ -19,7 +19,7 @@ std::vector<model::DatabaseUser> roles_of(const model::Cluster& cluster) {
   if (cluster.has_outside_replicas())
     roles.push_back(
         {model::kReplicaRole, settings::derived_replica_password(cluster), {"REPLICATION"}, {}});
-  roles.insert(roles.end(), postgresql.users.begin(), postgresql.users.end());
+  roles.append_range(postgresql.users);
   return roles;
 }
 
@@ -36,7 +36,7 @@ std::vector<model::Database> databases_of(const model::Cluster& cluster) {
 std::vector<model::Extension> extensions_of(const model::Cluster& cluster) {
   auto extensions = model::traits_of(cluster).extensions;
   const auto& own = cluster.postgresql.extensions;
-  extensions.insert(extensions.end(), own.begin(), own.end());
+  extensions.append_range(own);
   return extensions;
 }
 

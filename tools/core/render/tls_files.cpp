@@ -17,7 +17,7 @@ bool user_configures_tls(const model::Parameters& settings) {
   constexpr std::array<std::string_view, 5> kTheirs{"ssl", "ssl_cert_file", "ssl_key_file",
                                                     "ssl_cert", "ssl_key"};
   return std::ranges::any_of(settings, [&](const auto& setting) {
-    return std::ranges::find(kTheirs, model::lower_case(setting.first)) != kTheirs.end();
+    return std::ranges::contains(kTheirs, model::lower_case(setting.first));
   });
 }
 

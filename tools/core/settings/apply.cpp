@@ -19,7 +19,7 @@ namespace {
 std::optional<std::string> as_choice(const Value& value,
                                      std::span<const std::string_view> choices) {
   const auto* flag = std::get_if<bool>(&value.data);
-  const bool is_off = flag && !*flag && std::ranges::find(choices, "off") != choices.end();
+  const bool is_off = flag && !*flag && std::ranges::contains(choices, "off");
   return is_off ? "off" : as_text(value);
 }
 

@@ -25,7 +25,7 @@ class Record {
 
   void allow(Names names) {
     for (const Entry& entry : *map_) {
-      if (std::ranges::find(names, entry.key) != names.end()) continue;
+      if (std::ranges::contains(names, entry.key)) continue;
       const std::string near = nearest(entry.key, names);
       // The field is not named: YAML parses the text after a comma in a password as a field.
       complaints_->push_back({entry.place, "has an unknown field",

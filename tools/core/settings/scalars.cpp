@@ -17,7 +17,7 @@ constexpr std::size_t kShownLength = 60;
 constexpr std::size_t kShortestSecret = 6;
 
 bool is_one_of(const std::string& text, std::initializer_list<std::string_view> words) {
-  return std::ranges::find(words, text) != words.end();
+  return std::ranges::contains(words, text);
 }
 
 }  // namespace

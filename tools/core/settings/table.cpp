@@ -15,7 +15,7 @@ std::vector<Setting> all_rows() {
                           pgpool_pool_rows(), patroni_rows(), proxy_rows(), entrance_rows(),
                           monitoring_rows(), backup_rows(), ansible_rows(), node_rows(),
                           proxmox_rows(), kubernetes_rows(), other_site_rows(), playbook_rows()})
-    rows.insert(rows.end(), part.begin(), part.end());
+    rows.append_range(part);
   return rows;
 }
 

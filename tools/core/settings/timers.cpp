@@ -202,7 +202,7 @@ model::Result<Timers> effective_timers(const model::Cluster& cluster) {
 }
 
 bool is_timer(std::string_view parameter) {
-  return std::ranges::find(kOverrides, parameter, &Override::parameter) != kOverrides.end();
+  return std::ranges::contains(kOverrides, parameter, &Override::parameter);
 }
 
 // When etcd's leader dies with a standby, Patroni spends a third of retry_timeout on each member.

@@ -61,7 +61,7 @@ model::Result<void> Request::allow_only(std::span<const std::string_view> fields
     if (name == "version" || name == "operation" || name == "deadline" || name == "job" ||
         name == kSecondRepositoryField)
       continue;
-    if (std::ranges::find(fields, std::string_view(name)) == fields.end())
+    if (!std::ranges::contains(fields, std::string_view(name)))
       return invalid(fmt::format("operation {} has no field \"{}\"", operation_, name));
   }
   return {};

@@ -167,7 +167,7 @@ model::Result<nlohmann::json> answer(act::LocalNodeOptions options, Caller calle
   if (!place) return std::unexpected(place.error());
   const ports::Deadline deadline(clock, request->deadline((*operation)->deadline), stop.token());
   const auto context = (*here)->context(deadline);
-  if (std::ranges::count(kOnlyWhereSiteLeads, request->operation()) > 0)
+  if (std::ranges::contains(kOnlyWhereSiteLeads, request->operation()))
     if (auto leads = act::sites::check_site_leads(context); !leads)
       return std::unexpected(leads.error());
   const bool is_job =

@@ -66,7 +66,7 @@ bool is_with_most(const EntranceQuestion& question) {
 EntranceDecision decide_entrance(const EntranceQuestion& question) {
   const auto& heard = question.heard;
   if (question.self.hold == Hold::holds) return as_holder(question);
-  if (!is_with_most(question) || std::ranges::count(heard, Hold::taking, &Door::hold) > 0 ||
+  if (!is_with_most(question) || std::ranges::contains(heard, Hold::taking, &Door::hold) ||
       std::ranges::count(heard, Hold::holds, &Door::hold) > 1)
     return {};
   if (const auto holder = std::ranges::find(heard, Hold::holds, &Door::hold); holder != heard.end())

@@ -58,7 +58,7 @@ bool knows_its_end(const PromotionQuestion& question, const model::NodeState& no
 
 bool vouches(const PromotionQuestion& question, const model::NodeState& node,
              const model::NodeState& self) {
-  if (std::ranges::count(question.voters->names, node.name) == 0) return false;
+  if (!std::ranges::contains(question.voters->names, node.name)) return false;
   if (node.id == self.id) return true;
   return node.is_standby() && node.server->system_identifier == self.server->system_identifier &&
          has_left_for(*node.server, self.name) && knows_its_end(question, node) &&

@@ -40,7 +40,7 @@ std::optional<EquipmentNames> extensions_in(const std::string& folder, ports::Sh
 std::optional<EquipmentNames> empty_directories(const EquipmentPlaces& places, ports::Shell& shell,
                                                 const ports::Deadline& deadline) {
   EquipmentNames argv{"find", "-H"};
-  argv.insert(argv.end(), places.disks.begin(), places.disks.end());
+  argv.append_range(places.disks);
   argv.insert(argv.end(), {"-maxdepth", "3", "(", "-name", "PG_VERSION", "-o", "-type", "d",
                            "-user", places.owner, "-empty", ")", "-print0"});
   auto paths = listed_by(std::move(argv), '\0', shell, deadline);

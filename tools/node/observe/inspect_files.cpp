@@ -53,8 +53,7 @@ constexpr std::array<std::string_view, 2> kInData{"recovery_1st_stage", "pgpool_
 
 bool lies_in_home(std::string_view path) {
   return std::ranges::any_of(kHomes, [&](std::string_view home) {
-    return path.starts_with(home) &&
-           std::ranges::find(kInHome, path.substr(home.size())) != kInHome.end();
+    return path.starts_with(home) && std::ranges::contains(kInHome, path.substr(home.size()));
   });
 }
 
@@ -66,7 +65,7 @@ bool may_be_inspected(const std::string& path) {
   if (std::ranges::any_of(kFolders, [&](auto folder) { return path.starts_with(folder); }))
     return true;
   const std::string name = file.filename();
-  if (std::ranges::find(kInData, name) != kInData.end()) return true;
+  if (std::ranges::contains(kInData, name)) return true;
   return lies_in_home(path) ||
          (path.starts_with("/etc/") && name.find("pgmahout") != std::string::npos);
 }

@@ -140,7 +140,7 @@ std::vector<std::int64_t> inspect_groups() {
   const int count = getgroups(static_cast<int>(held.size()), held.data());
   held.resize(static_cast<std::size_t>(std::max(0, count)));
   std::vector<std::int64_t> groups{getegid()};
-  groups.insert(groups.end(), held.begin(), held.end());
+  groups.append_range(held);
   return groups;
 }
 

@@ -83,7 +83,7 @@ std::vector<std::string> inspect_changelogs(const InspectRequest& request, ports
   std::vector<std::string> packages{
       is_debian ? "postgresql-" + major : "postgresql" + major + "-server",
       is_debian ? "pgpool2" : "pgpool-II-pg" + major};
-  packages.insert(packages.end(), kHelperPackages.begin(), kHelperPackages.end());
+  packages.append_range(kHelperPackages);
   ports::Command command{.argv = {"rpm", "-q", "--changelog"}};
   if (is_debian) command.argv = {"zgrep", "-hso", "CVE-[0-9-]*"};
   for (const auto& package : packages)
@@ -99,7 +99,7 @@ std::map<std::string, std::string> inspect_packages(const InspectRequest& reques
   ports::Command command{.argv = {"rpm", "-q", "--queryformat=%{NAME} %{VERSION}\n"}};
   if (request.os_family == model::OsFamily::debian)
     command.argv = {"dpkg-query", "--show", "--showformat=${Package} ${Version}\n"};
-  command.argv.insert(command.argv.end(), kHelperPackages.begin(), kHelperPackages.end());
+  command.argv.append_range(kHelperPackages);
   const auto shown = shell.run({}, command, deadline);
   std::map<std::string, std::string> versions;
   std::istringstream lines(shown ? shown->output : "");

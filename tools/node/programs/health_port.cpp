@@ -83,7 +83,7 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
     return MHD_YES;
   }
   *upload_size = 0;
-  const bool asks = std::ranges::find(kMethods, std::string_view(method)) != kMethods.end();
+  const bool asks = std::ranges::contains(kMethods, std::string_view(method));
   const auto& port = *static_cast<HealthPort*>(self);
   std::string body = asks && std::string_view(path) == act::kDoorPath ? port.doors_.own_text() : "";
   unsigned status = asks ? MHD_HTTP_OK : MHD_HTTP_METHOD_NOT_ALLOWED;

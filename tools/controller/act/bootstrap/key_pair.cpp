@@ -17,7 +17,7 @@ model::Result<std::string> ssh_keygen(ports::Shell& shell, std::vector<std::stri
   constexpr ports::Duration kKeygenTimeout{20000};
   const ports::Target here{};
   ports::Command command{.argv = {"ssh-keygen"}};
-  command.argv.insert(command.argv.end(), arguments.begin(), arguments.end());
+  command.argv.append_range(arguments);
   const auto done = ports::run_checked(shell, here, command, deadline.within(kKeygenTimeout));
   if (!done) return std::unexpected(done.error());
   return done->output.substr(0, done->output.find('\n'));

@@ -139,7 +139,7 @@ ports::Command ansible_playbook(const PlaybookTask& task) {
   if (task.check) command.argv.insert(command.argv.end(), {"--check", "--diff"});
   if (task.may_restart_adopted)
     command.argv.insert(command.argv.end(), {"-e", "pgmahout_adopt_restart=true"});
-  command.argv.insert(command.argv.end(), task.words.begin(), task.words.end());
+  command.argv.append_range(task.words);
   return command;
 }
 

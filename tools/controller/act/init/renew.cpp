@@ -128,7 +128,7 @@ std::vector<std::string> not_taken(const model::Cluster& before, const model::Cl
                                    const std::vector<std::string>& renewed) {
   std::vector<std::string> names;
   const auto compare = [&](const char* name, const model::Secret& old, const model::Secret& now) {
-    if (old == now && std::ranges::find(renewed, name) != renewed.end()) names.emplace_back(name);
+    if (old == now && std::ranges::contains(renewed, name)) names.emplace_back(name);
   };
   compare(kRenewed[0], before.postgresql.superuser_password, after.postgresql.superuser_password);
   compare(kRenewed[1], before.postgresql.replication_password,

@@ -123,7 +123,7 @@ class MachineRun {
   }
 
   [[nodiscard]] model::Result<void> may_do(const model::MachineStep& step) const {
-    if (order_.wish.destroys && std::ranges::count(agreed_, step.id, &model::MachineStep::id) == 0)
+    if (order_.wish.destroys && !std::ranges::contains(agreed_, step.id, &model::MachineStep::id))
       return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                           .what = "its VM was not in the plan that you confirmed"});
     if (std::ranges::count(outcome_.steps, step.words) < 2) return {};

@@ -62,7 +62,7 @@ HostKeyChoice choose_host_keys(const std::vector<HostKey>& shown, const HostKeyT
   HostKeyChoice choice;
   for (const HostKey& key : shown) choose(key, trust, known_hosts_file, choice);
   for (const auto& [node, print] : trust.fingerprints)
-    if (std::ranges::find(shown, node, &HostKey::node) == shown.end())
+    if (!std::ranges::contains(shown, node, &HostKey::node))
       choice.refusals.push_back(
           {.kind = model::ErrorKind::refused,
            .what = "a fingerprint is given for " + node + ", which the inventory does not name",

@@ -35,7 +35,7 @@ void excuse_replaced(const std::vector<std::string>& names, const model::Replica
   const auto* primary = present_primary(seen, replication);
   if (primary == nullptr || !keeps_its_standbys(*primary, seen, replication)) return;
   for (auto& node : seen.nodes)
-    if (std::ranges::count(names, node.name) > 0) node.silence.reset();
+    if (std::ranges::contains(names, node.name)) node.silence.reset();
 }
 
 model::Proposal propose_clone(const model::Cluster& cluster,

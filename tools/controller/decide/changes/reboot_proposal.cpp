@@ -16,7 +16,7 @@ using RebootOrder = std::vector<const model::Node*>;
 RebootOrder reboot_order(const Evidence& evidence, const RebootRequest& request) {
   RebootOrder order;
   for (const auto& node : evidence.cluster.nodes)
-    if ((request.names.empty() || std::ranges::count(request.names, node.name) > 0) &&
+    if ((request.names.empty() || std::ranges::contains(request.names, node.name)) &&
         (!request.only_waiting || waits_for_reboot(evidence, node)))
       order.push_back(&node);
   const bool has_other_successor =

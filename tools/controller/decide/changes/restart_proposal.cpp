@@ -11,8 +11,7 @@ namespace pgmahout::decide {
 namespace {
 
 bool is_wanted(const RestartRequest& request, const model::Node& node) {
-  return request.names.empty() ||
-         std::ranges::find(request.names, node.name) != request.names.end();
+  return request.names.empty() || std::ranges::contains(request.names, node.name);
 }
 
 bool is_stopped(const Evidence& evidence, const model::Node& node) {

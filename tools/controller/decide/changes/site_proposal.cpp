@@ -17,7 +17,7 @@ constexpr std::int64_t kNearSiteBytes = std::int64_t{64} << 20U;
 bool names_servers_of(const model::Cluster& one, const model::Cluster& other) {
   return one.other_site.may_follow_us() &&
          std::ranges::all_of(other.servers(), [&](const model::Node& node) {
-           return std::ranges::count(one.other_site.addresses, node.address) > 0;
+           return std::ranges::contains(one.other_site.addresses, node.address);
          });
 }
 

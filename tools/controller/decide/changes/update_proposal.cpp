@@ -216,8 +216,7 @@ Precondition nothing_is_held(const UpdateSituation& situation) {
   return on_each_machine(situation, "update.unheld", [](const PackageReport& packages) {
     PackageNames held;
     for (const auto& change : packages.changes)
-      if (std::ranges::find(packages.held, change.name) != packages.held.end())
-        held.push_back(change.name);
+      if (std::ranges::contains(packages.held, change.name)) held.push_back(change.name);
     return held.empty() ? "" : listed(held, "is held", "are held");
   });
 }

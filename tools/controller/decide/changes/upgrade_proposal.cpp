@@ -88,8 +88,8 @@ class UpgradePlanner {
       add_steps(phase, proposal.steps);
     for (const auto& answer : answers_) {
       if (!answer) continue;
-      plan.packages.insert(plan.packages.end(), answer->packages.begin(), answer->packages.end());
-      proposal.notes.insert(proposal.notes.end(), answer->notes.begin(), answer->notes.end());
+      plan.packages.append_range(answer->packages);
+      proposal.notes.append_range(answer->notes);
     }
     std::ranges::sort(plan.packages);
     plan.packages.erase(std::ranges::unique(plan.packages).begin(), plan.packages.end());
@@ -124,7 +124,7 @@ class UpgradePlanner {
       if (answer)
         if (const auto texts = answer->obstacles.find(std::string(rule->id));
             texts != answer->obstacles.end())
-          all.insert(all.end(), texts->second.begin(), texts->second.end());
+          all.append_range(texts->second);
     return fmt::format("{}", fmt::join(all, "; "));
   }
 
@@ -223,7 +223,7 @@ class UpgradePlanner {
       add("upgrade.slots");
     if (!record_.online) return;
     for (const auto rule : kObstaclesOnline) add(rule);
-    if (record_.stage != UpgradeStage::built || std::ranges::count(phases, UpgradePhase::build) > 0)
+    if (record_.stage != UpgradeStage::built || std::ranges::contains(phases, UpgradePhase::build))
       return;
     add("upgrade.follows",
         record_.is_switched()

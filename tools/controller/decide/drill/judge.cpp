@@ -44,7 +44,7 @@ std::string primary_at_the_end(const DrillRecord& record) {
 }
 
 bool is_audited(const DrillRecord& record, const Audit& audit, const std::string& node) {
-  return audit.contains(node) || std::ranges::count(record.without_rows, node) > 0;
+  return audit.contains(node) || std::ranges::contains(record.without_rows, node);
 }
 
 std::vector<std::string> remarks_of(const DrillRecord& record, const Audit& audit) {

@@ -55,7 +55,7 @@ class Collection {
 
   // Adds a timeline without a parent, unless it is already known.
   void add_roots(Timeline timeline, const std::string& node) {
-    if (std::ranges::find(found_, timeline, &Branch::timeline) == found_.end())
+    if (!std::ranges::contains(found_, timeline, &Branch::timeline))
       at(timeline, std::nullopt, node);
   }
 
@@ -68,8 +68,7 @@ class Collection {
     auto branch = std::ranges::find_if(found_, same);
     if (branch == found_.end()) branch = found_.insert(found_.end(), Branch{.timeline = timeline});
     if (parent) branch->parent = parent;
-    if (std::ranges::find(branch->nodes, node) == branch->nodes.end())
-      branch->nodes.push_back(node);
+    if (!std::ranges::contains(branch->nodes, node)) branch->nodes.push_back(node);
     return *branch;
   }
 
@@ -79,8 +78,7 @@ class Collection {
 // Sorts branches with the same number, most credible first.
 void put_present_first(std::vector<Branch>& rivals, const std::optional<PresentServer>& present) {
   const auto rank = [&](const Branch& branch) {
-    const bool is_of_present =
-        present && std::ranges::find(branch.nodes, present->node) != branch.nodes.end();
+    const bool is_of_present = present && std::ranges::contains(branch.nodes, present->node);
     return std::tuple(is_of_present, branch.recorded, branch.nodes.size());
   };
   std::ranges::stable_sort(rivals, std::ranges::greater{}, rank);

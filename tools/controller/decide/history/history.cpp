@@ -29,7 +29,7 @@ std::vector<Line> lines_of(const NodeHistories& histories,
   std::ranges::stable_sort(all, {}, [](const Line& line) { return line.place.at; });
   std::vector<Line> once;
   for (auto& line : all)
-    if (std::ranges::find(once, line) == once.end()) once.push_back(std::move(line));
+    if (!std::ranges::contains(once, line)) once.push_back(std::move(line));
   return once;
 }
 
@@ -129,8 +129,7 @@ class Merge {
   }
 
   [[nodiscard]] bool knows(model::Timeline timeline) const {
-    return std::ranges::find(result_.timelines, timeline, &TimelineChange::timeline) !=
-           result_.timelines.end();
+    return std::ranges::contains(result_.timelines, timeline, &TimelineChange::timeline);
   }
 
   void remark_on(const RecordedFailover& failover) {

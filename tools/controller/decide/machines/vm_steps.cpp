@@ -254,7 +254,7 @@ class MachinePlanner {
 }  // namespace
 
 bool is_wished(const model::MachineWish& wish, const std::string& node) {
-  return wish.nodes.empty() || std::ranges::count(wish.nodes, node) > 0;
+  return wish.nodes.empty() || std::ranges::contains(wish.nodes, node);
 }
 
 model::Result<model::MachinePlan> plan_machines(const MachineSituation& situation) {

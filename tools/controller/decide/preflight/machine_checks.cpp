@@ -69,7 +69,7 @@ void judge_release(const MachineProbe& probe, const PreflightLimits& limits, Out
 
 bool is_supported_architecture(const std::string& architecture) {
   const auto all = supported_architectures();
-  return std::ranges::find(all, architecture) != all.end();
+  return std::ranges::contains(all, architecture);
 }
 
 Outcome judge_system(const PreflightSituation& situation) {
@@ -128,8 +128,7 @@ std::string addresses_of(const std::vector<MachineAddress>& addresses) {
 }
 
 bool has_device(const MachineProbe& probe, const std::string& device) {
-  return device.empty() || std::ranges::find(probe.addresses, device, &MachineAddress::device) !=
-                               probe.addresses.end();
+  return device.empty() || std::ranges::contains(probe.addresses, device, &MachineAddress::device);
 }
 
 Outcome judge_address(const PreflightSituation& situation) {
@@ -188,7 +187,7 @@ bool is_ours(const model::Cluster& cluster, const MachineProbe& probe,
              const model::ListeningSocket& socket) {
   const auto& postgresql = cluster.postgresql;
   const auto runs = [&](const std::string& unit) {
-    return std::ranges::count(probe.running_units, "pgmahout-" + unit) > 0;
+    return std::ranges::contains(probe.running_units, "pgmahout-" + unit);
   };
   const auto program = program_at(cluster, socket);
   if (program == "haproxy" || program == "guard")

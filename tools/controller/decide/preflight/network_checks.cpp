@@ -29,7 +29,7 @@ Outcome judge_peers(const PreflightSituation& situation) {
 
 bool has_link(const PreflightSituation& situation, const std::string& link) {
   return std::ranges::any_of(situation.seen.nodes, [&](const auto& entry) {
-    return entry.second && std::ranges::count(entry.second->link_addresses, link) > 0;
+    return entry.second && std::ranges::contains(entry.second->link_addresses, link);
   });
 }
 

@@ -27,8 +27,7 @@ Outcome each_machine(
 }
 
 bool has_address(const model::MachineProbe& probe, const std::string& address) {
-  return std::ranges::find(probe.addresses, address, &model::MachineAddress::address) !=
-         probe.addresses.end();
+  return std::ranges::contains(probe.addresses, address, &model::MachineAddress::address);
 }
 
 std::span<const PreflightRule> preflight_rules() {
@@ -53,10 +52,10 @@ model::Result<void> machines_are_fit(const PreflightSituation& situation) {
   std::vector<std::string> evidence;
   std::vector<std::string_view> remedies;
   for (const PreflightRule& rule : preflight_rules()) {
-    if (std::ranges::count(kOfTheRole, rule.id) == 0) continue;
+    if (!std::ranges::contains(kOfTheRole, rule.id)) continue;
     const Outcome outcome = rule.judge(situation);
     if (outcome.verdict != model::Verdict::fail) continue;
-    evidence.insert(evidence.end(), outcome.evidence.begin(), outcome.evidence.end());
+    evidence.append_range(outcome.evidence);
     remedies.push_back(rule.remedy);
   }
   if (evidence.empty()) return {};

@@ -19,7 +19,7 @@ constexpr std::string_view kReadProxyJournal =
 
 bool holds(const Answered& answered, const model::Cluster& cluster) {
   if (cluster.vip.empty()) return answered.state.report.holds_vip;
-  return std::ranges::count(answered.state.addresses, cluster.vip) > 0;
+  return std::ranges::contains(answered.state.addresses, cluster.vip);
 }
 
 Outcome judge_vip(const Situation& situation) {

@@ -40,7 +40,7 @@ Outcome each_patroni(
 Outcome judge_patroni_members(const Situation& situation) {
   return each_patroni(situation, [&](const Answered&, const auto& state, Outcome& outcome) {
     for (const auto& node : situation.cluster.backends())
-      if (std::ranges::count(state.members, node.name) == 0)
+      if (!std::ranges::contains(state.members, node.name))
         outcome.fail(node.name + " neither leads nor streams");
   });
 }
@@ -57,7 +57,7 @@ Outcome judge_patroni_leader(const Situation& situation) {
                           outcome.fail(state.leader + " holds the key, and this server is " +
                                        (leads ? "in recovery" : "a primary"));
                         if (leads && !cluster.vip.empty() && cluster.entrance.follows_primary &&
-                            std::ranges::count(answered.state.addresses, cluster.vip) == 0)
+                            !std::ranges::contains(answered.state.addresses, cluster.vip))
                           outcome.fail("it holds the key and lacks the virtual IP");
                       });
 }
@@ -80,7 +80,7 @@ Outcome judge_etcd_members(const Situation& situation) {
     leaders.insert(etcd->leader);
     if (etcd->leader.empty()) outcome.fail("it sees no leader");
     for (const auto& node : members)
-      if (std::ranges::count(etcd->voters, node.slot_name) == 0)
+      if (!std::ranges::contains(etcd->voters, node.slot_name))
         outcome.fail(node.name + " does not vote");
     if (etcd->voters.size() > members.size())
       outcome.fail("it has members that the inventory lacks");

@@ -80,7 +80,7 @@ bool is_state(const std::string& name) {
       "primary_conninfo",         "primary_slot_name", "synchronous_standby_names",
       "recovery_target_timeline", "pgmahout.followed", "pgmahout.promoted",
       "pgmahout.claimed"};
-  return std::ranges::find(kState, name) != kState.end();
+  return std::ranges::contains(kState, name);
 }
 
 Outcome judge_auto_parameters(const Situation& situation) {

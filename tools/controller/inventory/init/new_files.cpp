@@ -24,7 +24,7 @@ bool is_decimal(char character) { return std::isdigit(static_cast<unsigned char>
 bool means_something_to_yaml(std::string_view text) {
   constexpr std::array<std::string_view, 9> kWords{"y",   "n",    "yes",   "no",  "on",
                                                    "off", "true", "false", "null"};
-  return std::ranges::find(kWords, model::lower_case(text)) != kWords.end();
+  return std::ranges::contains(kWords, model::lower_case(text));
 }
 
 bool is_plain_word(const std::string& text) {

@@ -46,7 +46,7 @@ std::string objection_unless_none(std::string_view key, const std::string& answe
 std::string objection_to_system(const InitInput& input) {
   std::vector<std::string_view> known;
   for (const auto& platform : model::platforms()) known.push_back(platform.id);
-  return std::ranges::count(known, input.system) > 0
+  return std::ranges::contains(known, input.system)
              ? ""
              : fmt::format("must be one of {}", fmt::join(known, ", "));
 }

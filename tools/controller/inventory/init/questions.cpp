@@ -46,7 +46,7 @@ std::string objection_to_name(const std::string& name) {
         "\"{}\" is not a valid host name: 1 to {} letters, digits, \"-\", \".\" or \"_\", a letter "
         "first",
         name, kLongestHostName);
-  if (std::ranges::find(kTaken, name) != kTaken.end())
+  if (std::ranges::contains(kTaken, name))
     return fmt::format("a host cannot be called {}, which means something else to Ansible", name);
   return {};
 }
@@ -148,7 +148,7 @@ std::string usual_network(const InitInput& input) {
     const int prefix = base->v6 ? 64 : 24;
     std::fill(base->bytes.begin() + prefix / 8, base->bytes.end(), std::uint8_t{0});
     auto network = fmt::format("{}/{}", to_string(*base), prefix);
-    if (std::ranges::count(networks, network) == 0) networks.push_back(std::move(network));
+    if (!std::ranges::contains(networks, network)) networks.push_back(std::move(network));
   }
   return fmt::format("{}", fmt::join(networks, ", "));
 }

@@ -37,13 +37,10 @@ constexpr std::array<std::string_view, 13> kServerMethods{
 constexpr std::array<std::string_view, 8> kPoolMethods{"trust",    "reject", "md5", "scram-sha-256",
                                                        "password", "cert",   "pam", "ldap"};
 
-bool contains(Words words, const std::string& word) {
-  return std::ranges::find(words, word) != words.end();
-}
-
 // Hides unknown text: a field may hold a whole pg_hba.conf line, with a password in its options.
 std::string quoted(const std::string& word) {
-  const bool known = contains(kServerTypes, word) || contains(kServerMethods, word);
+  const bool known =
+      std::ranges::contains(kServerTypes, word) || std::ranges::contains(kServerMethods, word);
   return known || settings::is_harmless(word) ? fmt::format("\"{}\"", word) : "(not shown)";
 }
 
@@ -87,9 +84,9 @@ std::string combination_fault(const model::HbaRule& rule) {
 }
 
 std::string fault_of(const model::HbaRule& rule, Words types, Words methods) {
-  if (!contains(types, rule.type))
+  if (!std::ranges::contains(types, rule.type))
     return fmt::format("has the type {}, not one of {}", quoted(rule.type), fmt::join(types, ", "));
-  if (!contains(methods, rule.method))
+  if (!std::ranges::contains(methods, rule.method))
     return fmt::format("has the method {}, not one of {}", quoted(rule.method),
                        fmt::join(methods, ", "));
   const std::string address = address_fault(rule);
@@ -130,7 +127,7 @@ void server_rules_well_formed(const RuleContext& context) {
 bool has_ssl(const model::Cluster& cluster, const model::Parameters& settings) {
   const auto parameters = model::with_lower_case_names(settings);
   if (parameters.contains("ssl"))
-    return contains(kSwitchedOn, model::lower_case(parameters.at("ssl")));
+    return std::ranges::contains(kSwitchedOn, model::lower_case(parameters.at("ssl")));
   return cluster.tls.mode != model::TlsMode::off;
 }
 
@@ -202,7 +199,7 @@ void clients_have_a_port(const RuleContext& context) {
 
 void pool_asks_the_server(const RuleContext& context) {
   auto settings = model::with_lower_case_names(context.cluster().pgpool.settings);
-  if (contains(kSwitchedOn, model::lower_case(settings["connection_cache"])))
+  if (std::ranges::contains(kSwitchedOn, model::lower_case(settings["connection_cache"])))
     context.warn(
         "with connection_cache Pgpool-II reuses sessions, and so admits a role for a while after "
         "PostgreSQL has begun to refuse it");

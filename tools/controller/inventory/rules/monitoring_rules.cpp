@@ -55,10 +55,10 @@ void exporter_has_role_of_its_own(const RuleContext& context) {
       std::tie(context.cluster().monitoring, context.cluster().postgresql);
   if (!monitoring.wanted()) return;
   const auto& pgpool = context.cluster().pgpool.user;
-  const bool taken = monitoring.user == postgresql.superuser ||
-                     monitoring.user == postgresql.replication_user || monitoring.user == pgpool ||
-                     std::ranges::find(postgresql.users, monitoring.user,
-                                       &model::DatabaseUser::name) != postgresql.users.end();
+  const bool taken =
+      monitoring.user == postgresql.superuser || monitoring.user == postgresql.replication_user ||
+      monitoring.user == pgpool ||
+      std::ranges::contains(postgresql.users, monitoring.user, &model::DatabaseUser::name);
   if (taken)
     context.refuse("the role \"" + monitoring.user + "\" is used for something else",
                    "choose another pgmahout_monitoring_user: this one gets no password");

@@ -44,7 +44,7 @@ RuleContext about(const RuleContext& context, std::string_view key) {
 
 bool is_role(const model::Cluster& cluster, const std::string& name) {
   const auto roles = all_roles(cluster);
-  return std::ranges::find(roles, name, &Role::name) != roles.end();
+  return std::ranges::contains(roles, name, &Role::name);
 }
 
 void distinct_roles(const RuleContext& context) {
@@ -106,7 +106,7 @@ void known_attributes(const RuleContext& context) {
       "REPLICATION",  "NOREPLICATION", "BYPASSRLS", "NOBYPASSRLS"};
   for (const auto& user : context.cluster().postgresql.users) {
     for (const auto& attribute : user.attributes) {
-      if (std::ranges::find(kAttributes, attribute) != kAttributes.end()) continue;
+      if (std::ranges::contains(kAttributes, attribute)) continue;
       const std::string near = settings::nearest(attribute, kAttributes);
       // Unknown text is not shown: it may be "PASSWORD 'x'".
       const bool printable = !near.empty() || settings::is_harmless(attribute);
@@ -151,7 +151,7 @@ void usable_databases(const RuleContext& context) {
   for (const auto& database : context.cluster().postgresql.databases) {
     if (!seen.insert(database.name).second)
       context.refuse(fmt::format("the database {} is listed twice", database.name), "list it once");
-    if (std::ranges::find(kBuiltIn, database.name) != kBuiltIn.end())
+    if (std::ranges::contains(kBuiltIn, database.name))
       context.refuse(fmt::format("the database {} exists in every cluster", database.name),
                      "remove it from the list");
     if (!database.owner.empty() && !is_role(context.cluster(), database.owner))
@@ -191,8 +191,8 @@ void extensions_have_databases(const RuleContext& context) {
           fmt::format("the extension {} in {} is listed twice", extension.name, extension.database),
           "list it once");
     const bool built_in = extension.database == "postgres" || extension.database == "template1";
-    const bool listed = std::ranges::find(postgresql.databases, extension.database,
-                                          &model::Database::name) != postgresql.databases.end();
+    const bool listed =
+        std::ranges::contains(postgresql.databases, extension.database, &model::Database::name);
     if (!built_in && !listed)
       context.refuse(
           fmt::format(

@@ -32,7 +32,7 @@ void other_site_fits(const RuleContext& context) {
     about.refuse(fmt::format("{} is set too, and a cluster has only one other site", given[0].key),
                  "remove one of them");
   for (const auto& node : cluster.nodes)
-    if (std::ranges::count(site.addresses, node.address) > 0)
+    if (std::ranges::contains(site.addresses, node.address))
       about.refuse(node.address + " is a node of this cluster", "name the other site's servers");
   const auto senders = 2 * (std::ssize(cluster.nodes) - 1 + std::ssize(site.addresses));
   if (site.may_follow_us() && cluster.postgresql.max_wal_senders < senders)

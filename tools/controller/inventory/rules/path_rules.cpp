@@ -44,8 +44,8 @@ bool is_system_directory(const fs::path& path) {
       "/",    "/bin", "/boot", "/dev",  "/etc", "/home", "/lib", "/lib64", "/media",
       "/mnt", "/opt", "/proc", "/root", "/run", "/sbin", "/srv", "/sys",   "/tmp"};
   constexpr std::array<std::string_view, 3> kMore{"/usr", "/var", "/var/lib"};
-  return std::ranges::find(kSystem, path.string()) != kSystem.end() ||
-         std::ranges::find(kMore, path.string()) != kMore.end();
+  return std::ranges::contains(kSystem, path.string()) ||
+         std::ranges::contains(kMore, path.string());
 }
 
 void refuse_system(const RuleContext& context, const std::string& directory) {

@@ -85,7 +85,7 @@ bool is_well_known(const Named& secret) {
       "admin",    "root",     "default",    "letmein",  "welcome",  "qwerty"};
   const std::string& text = secret.secret->reveal();
   const std::string core = core_of(text);
-  if (std::ranges::find(kWords, core) != kWords.end()) return true;
+  if (std::ranges::contains(kWords, core)) return true;
   // Digits alone are quickly brute-forced.
   const bool digits = std::ranges::all_of(
       text, [](char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; });

@@ -47,7 +47,7 @@ void given_certificates_serve(const RuleContext& context) {
     if (node.given_certificate.empty() && node.given_key.empty()) continue;
     const auto valid = model::validity_of(node.given_certificate);
     auto names = model::entrance_hosts(cluster);
-    if (std::ranges::count(names, node.address) == 0) names.insert(names.begin(), node.address);
+    if (!std::ranges::contains(names, node.address)) names.insert(names.begin(), node.address);
     const auto missing = model::names_missing(node.given_certificate, names);
     if (!valid)
       context.refuse(node, valid.error().what, valid.error().hint);

@@ -67,7 +67,7 @@ std::string no_failover(const Evidence& evidence, const std::vector<Finding>& fi
   if (const auto* silent = evidence.silent_primary()) return silent->name + " does not answer";
   if (evidence.primary == nullptr) return "there is no primary";
   if (!evidence.nodes_where(&Evidence::is_paused).empty()) return "automatic failover is paused";
-  if (std::ranges::count(findings, "clients.cannot_write", &Finding::id) > 0)
+  if (std::ranges::contains(findings, "clients.cannot_write", &Finding::id))
     return "clients cannot write, and no failover has ended that";
   if (auto cause =
           first_cause(findings, [](const Finding& each) { return each.id == "logins.broken"; });

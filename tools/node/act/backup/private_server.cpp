@@ -141,7 +141,7 @@ model::Result<void> PrivateServer::order(std::vector<std::string> words,
   ports::Command command{.argv = {context_.layout.postgresql_bin + "/pg_ctl", "--pgdata=" + home_,
                                   "--log=" + home_ + kLog, "--wait"}};
   command.argv.emplace_back("--timeout=31536000");
-  command.argv.insert(command.argv.end(), words.begin(), words.end());
+  command.argv.append_range(words);
   const ports::Target here{.node = context_.self.name};
   const auto look = [&] { return ports::local::work_marks_of(postmaster()); };
   const auto work =

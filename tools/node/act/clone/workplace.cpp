@@ -30,10 +30,6 @@ bool holds_something(const fs::path& directory) {
   return fs::exists(directory, failure) && !fs::is_empty(directory, failure) && !failure;
 }
 
-bool contains(const std::vector<std::string>& all, const std::string& one) {
-  return std::ranges::find(all, one) != all.end();
-}
-
 }  // namespace
 
 std::string to_text(const UndoList& undo_list) {
@@ -84,7 +80,7 @@ model::Result<void> Workplace::remove_undo_list() const { return ports::remove_t
 model::Result<void> Workplace::remove_cluster(const std::string& directory) const {
   const auto in_use = used_locations(data_);
   for (const auto& location : used_locations(directory))
-    if (!contains(in_use, location))
+    if (!std::ranges::contains(in_use, location))
       if (auto done = clear_location(location, major_); !done) return done;
   auto removed = ports::remove_tree(directory);
   if (removed || observe::stray_files(directory).empty()) return removed;
@@ -102,7 +98,7 @@ model::Result<void> Workplace::clean(const UndoList& undo_list) const {
   }
   const auto in_use = used_locations(data_);
   for (const auto& location : undo_list.tablespaces)
-    if (!contains(in_use, location))
+    if (!std::ranges::contains(in_use, location))
       if (auto done = clear_location(location, major_); !done) return done;
   for (const auto& leftover : {copy_, aside_})
     if (auto done = remove_cluster(leftover); !done) return done;

@@ -115,7 +115,7 @@ class Lead {
   [[nodiscard]] model::Result<void> stop_others() {
     if (auto done = pause_all(); !done) return done;
     for (const auto* node : others()) {
-      if (std::ranges::find(left_out_, node) != left_out_.end()) continue;
+      if (std::ranges::contains(left_out_, node)) continue;
       on_step_("stopping " + node->name);
       stopped_.push_back(node);
       const auto fenced = order(*node,

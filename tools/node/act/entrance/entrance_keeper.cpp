@@ -111,7 +111,7 @@ bool EntranceKeeper::is_free(Heard heard) {
   if (!movable_.is_on_host) return true;
   context_.log.error("a host without a guard has {}, and leads no client to the primary", address);
   for (const auto* node : peers(context_))
-    if (std::ranges::count(heard, node->name, &Door::node) == 0) drop_vip_at(context_, *node);
+    if (!std::ranges::contains(heard, node->name, &Door::node)) drop_vip_at(context_, *node);
   return false;
 }
 

@@ -149,7 +149,7 @@ bool PortWatch::passes_elsewhere(const Port& port) const {
     bool used_spare = false;
     return ask(port, *node, used_spare).probe;
   });
-  return std::ranges::count(answers, Probe::passes) > 0;
+  return std::ranges::contains(answers, Probe::passes);
 }
 
 // A probe that fails is not always a port that does.

@@ -87,7 +87,7 @@ model::Result<void> await_streaming_standbys(const Context& context) {
     observe::RowReader row(cells);
     is_synchronous = row.flag();
     const decide::StreamingStandby standby{.slot = row.text(), .confirms = row.flag()};
-    if (std::ranges::count(all, standby.slot) > 0) streaming.push_back(standby);
+    if (std::ranges::contains(all, standby.slot)) streaming.push_back(standby);
   }
   const auto& replication = context.cluster.replication;
   const auto awaited = decide::awaited_standbys(

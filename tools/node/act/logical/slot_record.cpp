@@ -43,7 +43,7 @@ nlohmann::json stored_slots(const Context& context) {
 }
 
 bool lists_slot(const nlohmann::json& record, const char* list, const std::string& name) {
-  return record.contains(list) && std::ranges::count(record.at(list), nlohmann::json(name)) > 0;
+  return record.contains(list) && std::ranges::contains(record.at(list), nlohmann::json(name));
 }
 
 }  // namespace
@@ -81,7 +81,7 @@ std::vector<std::string> obsolete_slots(const Context& context, const LogicalSlo
   const auto before = stored_slots(context);
   std::vector<std::string> names;
   auto all = own.slots;
-  all.insert(all.end(), own.lost.begin(), own.lost.end());
+  all.append_range(own.lost);
   for (const auto& slot : all) {
     const auto theirs = std::ranges::find(primary.slots, slot.name, &model::SlotUse::name);
     const bool is_on_primary = theirs != primary.slots.end();

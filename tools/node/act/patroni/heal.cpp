@@ -167,7 +167,7 @@ class Upkeep {
     const auto retained = retained_slots(status->value);
     const auto before = retained_slots(record->value_or(""));
     const auto is_removed = [&](const std::string& slot) {
-      return std::ranges::count(context_.cluster.nodes, slot, &model::Node::slot_name) == 0;
+      return !std::ranges::contains(context_.cluster.nodes, slot, &model::Node::slot_name);
     };
     auto slots = retained;
     for (const auto& slot : before)

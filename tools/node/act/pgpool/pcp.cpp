@@ -46,7 +46,7 @@ model::Result<ports::ShellResult> pcp(const Context& context, const std::string&
       .argv = {context.layout.pcp_bin + "/" + program, "-h", kLoopback, "-p",
                std::to_string(pgpool.pcp_port), "-U", pgpool.user, "-w"},
       .environment = {{"PCPPASSFILE", context.layout.postgres_home + "/.pcppass"}}};
-  command.argv.insert(command.argv.end(), arguments.begin(), arguments.end());
+  command.argv.append_range(arguments);
   return run_program(within(context, kPcpTimeout), command);
 }
 

@@ -20,8 +20,7 @@ constexpr const char* kUndone = ".undone";
 
 bool went(const model::TimelineHistory& history, model::Timeline timeline) {
   return history.timeline == timeline ||
-         std::ranges::find(history.ancestors, timeline, &model::TimelineSwitch::from) !=
-             history.ancestors.end();
+         std::ranges::contains(history.ancestors, timeline, &model::TimelineSwitch::from);
 }
 
 // The name of every WAL segment, backup label and history file begins with its timeline.

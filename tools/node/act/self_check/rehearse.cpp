@@ -40,7 +40,7 @@ model::Result<void> write_test_record(const Context& context) {
 
 model::Result<std::string> ask_sudo(const Context& context, const Words& about) {
   ports::Command command{.argv = {"sudo", "-n", "-l"}, .environment = {{"LC_ALL", "C"}}};
-  command.argv.insert(command.argv.end(), about.begin(), about.end());
+  command.argv.append_range(about);
   const auto done = run_program(context, command);
   if (!done) return std::unexpected(done.error());
   return done->output;
@@ -56,7 +56,7 @@ bool lists(const std::string& listed, const Words& command) {
 // Whether another node may order this sudo command. The other commands serve only this node.
 bool is_ordered(const Context& context, const Words& command) {
   const auto& layout = context.layout;
-  return std::ranges::count(command, layout.ip_command) > 0 ||
+  return std::ranges::contains(command, layout.ip_command) ||
          command == Words{layout.systemctl_command, "start", layout.postgresql_service} ||
          command == Words{layout.systemctl_command, "stop", layout.postgresql_service};
 }

@@ -101,7 +101,7 @@ std::vector<model::Trouble> troubles_of(const Context& context, const model::Nod
   if (auto reason = observe::reason_to_reboot(context.server.postmaster()); !reason.empty())
     troubles.push_back({.topic = model::kRebootTrouble, .what = std::move(reason)});
   if (report.postmaster || report.fence || context.self.witness ||
-      std::ranges::count(troubles, model::kStartTrouble, &model::Trouble::topic) > 0)
+      std::ranges::contains(troubles, model::kStartTrouble, &model::Trouble::topic))
     return troubles;
   if (auto fatal = last_fatal(context); !fatal.empty())
     troubles.push_back({.topic = model::kStartTrouble, .what = "its log ends with " + fatal});

@@ -73,7 +73,7 @@ void Follower::poll() {
   if (!record || record->is_down) return;
   const auto own = context_.self.witness ? model::SiteServer{} : ask_own_site_server(asking_);
   const auto& theirs = context_.cluster.other_site.addresses;
-  const bool streams = std::ranges::count(theirs, own.sender) > 0;
+  const bool streams = std::ranges::contains(theirs, own.sender);
   const auto without_sender = without_sender_.poll(!streams, now());
   const bool is_due = now() >= next_look_;
   if (!is_due && (streams || without_sender > kEagerAfterSender)) return;

@@ -49,7 +49,7 @@ model::SiteServer ask_site_server(const Context& context, const std::string& add
                                   ports::Duration patience) {
   auto target = superuser_at(context, {.name = address, .address = address});
   const auto& other = context.cluster.other_site;
-  if (std::ranges::count(other.addresses, address) > 0) {
+  if (std::ranges::contains(other.addresses, address)) {
     target.spare_user.clear();
     if (other.is_foreign) target.authorities_file.clear();
   }

@@ -144,7 +144,7 @@ model::Result<ReindexWork> reindex(const Context& context, bool dry_run, const O
   for (const auto& collation : *collations) {
     if (!collation.has_changed()) continue;
     by_database[collation.database].push_back(collation);
-    if (std::ranges::count(work.changed, collation.title()) == 0)
+    if (!std::ranges::contains(work.changed, collation.title()))
       work.changed.push_back(collation.title());
   }
   for (const auto& [database, changed] : by_database) {

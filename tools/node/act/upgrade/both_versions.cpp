@@ -27,7 +27,7 @@ bool has_both_versions(const Context& context, const Record& record) {
 
 Done run_files_script(const Context& context, const std::vector<std::string>& words) {
   ports::Command command{.argv = {"sudo", "-n", std::string(kKeptFiles) + "/files"}};
-  command.argv.insert(command.argv.end(), words.begin(), words.end());
+  command.argv.append_range(words);
   return model::without_value(run_program(context, command));
 }
 

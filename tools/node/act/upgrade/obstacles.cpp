@@ -147,7 +147,7 @@ class Survey {
                            std::filesystem::path(file).stem().string(), wanted_.to,
                            package.empty() ? "" : ", and apt has no " + package + " with it"));
     else if (!package.empty() && package != server && !package.ends_with("-pgpool2") &&
-             std::ranges::count(facts_.packages, package) == 0)
+             !std::ranges::contains(facts_.packages, package))
       facts_.packages.push_back(package);
   }
 
@@ -231,7 +231,7 @@ class Survey {
       done = in_each_database(
           context_,
           [&](const std::string& database, ports::SqlSession& in) {
-            return look_at_database(database, in, std::ranges::count(*replicated, database) == 0);
+            return look_at_database(database, in, !std::ranges::contains(*replicated, database));
           },
           true);
     if (const auto late = facts_.obstacles.find("upgrade.follows"); late != facts_.obstacles.end())

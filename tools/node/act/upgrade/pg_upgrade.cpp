@@ -115,7 +115,7 @@ Done make_empty_cluster(const Conversion& conversion) {
                                  "--pgdata=" + conversion.new_data, "--no-sync", "--locale=C",
                                  "--auth=reject", "--username=" + conversion.beginnings.superuser}};
   const auto& more = conversion.beginnings.initdb_options;
-  initdb.argv.insert(initdb.argv.end(), more.begin(), more.end());
+  initdb.argv.append_range(more);
   return model::without_value(run_program(next, initdb));
 }
 

@@ -109,7 +109,7 @@ Done pg_ctl(const Context& version, const std::string& data,
   const std::string log = home_of(version) + "/copy.log";
   ports::Command command{.argv = {version.layout.postgresql_bin + "/pg_ctl", "--pgdata=" + data,
                                   "--log=" + log, "--timeout=86400"}};
-  command.argv.insert(command.argv.end(), words.begin(), words.end());
+  command.argv.append_range(words);
   auto done = model::without_value(run_program(version, command));
   if (!done) done.error().hint = "see " + log;
   return done;
