@@ -12,6 +12,10 @@ endif()
 if(PGMAHOUT_WERROR)
   target_compile_options(pgmahout_options INTERFACE -Werror)
 endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # Depending on what it inlines, GCC takes the value of an empty std::optional for used.
+  target_compile_options(pgmahout_options INTERFACE -Wno-maybe-uninitialized)
+endif()
 if(PGMAHOUT_SANITIZE)
   # float-cast-overflow is undefined behaviour that "undefined" leaves out.
   target_compile_options(pgmahout_options INTERFACE

@@ -1,4 +1,4 @@
-# Builds for arm64 on another machine. `./package arm64` installs the compiler and fills the directory of libraries.
+# Builds for arm64 on another machine. `./package arm64` finds a compiler and fills the directory of libraries.
 get_filename_component(libraries ${CMAKE_CURRENT_LIST_DIR}/../build/arm64-libraries ABSOLUTE)
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
@@ -6,6 +6,11 @@ set(CMAKE_CXX_COMPILER aarch64-linux-gnu-g++)
 set(CMAKE_SYSROOT ${libraries})
 # The compiler's own headers of the C library are older, and do not mix with these.
 set(CMAKE_CXX_FLAGS_INIT "-isystem ${libraries}/usr/include/aarch64-linux-gnu")
+# Only Debian's own compiler knows where Debian keeps the libraries.
+set(search "-B${libraries}/usr/lib/aarch64-linux-gnu")
+string(APPEND search " -Wl,-rpath-link,${libraries}/usr/lib/aarch64-linux-gnu:${libraries}/lib/aarch64-linux-gnu")
+set(CMAKE_EXE_LINKER_FLAGS_INIT ${search})
+set(CMAKE_MODULE_LINKER_FLAGS_INIT ${search})
 set(CMAKE_LIBRARY_ARCHITECTURE aarch64-linux-gnu)
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
 set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
