@@ -18,8 +18,9 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 option(PGMAHOUT_TESTS "Build the unit tests" ON)
-# A newer compiler and newer headers warn of other things, which must not stop a user's build.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 17)
+# A newer compiler, or the headers of another system than Debian 12, warn of other things. That must not stop a user's build.
+cmake_host_system_information(RESULT system QUERY DISTRIB_VERSION_CODENAME)
+if(NOT system STREQUAL "bookworm" OR (CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 17))
   option(PGMAHOUT_WERROR "Treat warnings as errors" OFF)
 else()
   option(PGMAHOUT_WERROR "Treat warnings as errors" ON)
