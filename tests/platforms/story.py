@@ -6,6 +6,7 @@ import time
 from controller import COLLECTION
 from failoverlib import scenarios, trial, watch
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
+from failoverlib.initial import open_all_ports
 from lablib import disk
 from lablib.images import PASSWORD
 from lablib.lab import Lab
@@ -40,6 +41,7 @@ class Story:
         nodes = ",".join(f"{node.name}={node.address}" for node in self.cluster.nodes)
         said = self.type("pgmahout", "init", "mine", "--nodes", nodes, "--vip", self.cluster.vip, "--stack",
                          self.cluster.stack, "--json", *options)
+        open_all_ports(self.controller.file("mine"))  # the ledger also writes through Pgpool-II
         self.configure()
         backups = disk.shared(Lab(self.cluster.name)) / "backups"
         backups.mkdir()

@@ -23,7 +23,7 @@ pgmahout_memory_mb: 2048
 OTHER_SERVER = f"pgmahout_repository: none\npgmahout_postgresql_version: {SYSTEM.postgresql}\n{SYSTEM.settings}"
 
 
-def _open_all_ports(inventory: Path) -> None:
+def open_all_ports(inventory: Path) -> None:
     """`init` keeps clients off a Pgpool-II or a PgBouncer with a known defect. The lab tests those too."""
     ports = inventory / "group_vars/postgres/ports.yml"
     ports.write_text(ports.read_text(encoding="utf-8").replace("\npgmahout_pgpool_networks: none", "")
@@ -48,7 +48,7 @@ class InitialCluster(Cluster):
         if done.returncode != 0:
             raise Failed(f"init ended with {done.returncode}: {done.stdout}")
         os.environ["ANSIBLE_VAULT_PASSWORD_FILE"] = str(self.inventory / ".vault-password")
-        _open_all_ports(self.inventory)
+        open_all_ports(self.inventory)
         self.write("zz_lab", OF_THE_LAB.format(name=self.name, password=LEDGER_PASSWORD)
                    + (OTHER_SERVER if len(SYSTEM.suites) > 1 else ""))
 
