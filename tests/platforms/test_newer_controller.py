@@ -18,7 +18,7 @@ def repacked(controller, name, old, new):
     text, count = re.subn(old, new, (tree / "DEBIAN/control").read_text("utf-8"))
     assert count == 1
     (tree / "DEBIAN/control").write_text(text, "utf-8")
-    must("dpkg-deb", "-Znone", "--build", tree, tree.with_name(package.name))
+    must("dpkg-deb", "-Zgzip", "-z1", "--build", tree, tree.with_name(package.name))
     return f"--extra-vars=pgmahout_package=/root/{name}/{package.name}"
 
 
