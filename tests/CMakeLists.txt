@@ -16,6 +16,8 @@ target_include_directories(unit_tests PRIVATE unit)
 target_link_libraries(unit_tests PRIVATE pgmahout_controller pgmahout_node)
 # Optimising the tests would take longer than they run.
 target_compile_options(unit_tests PRIVATE -O0)
+# With Clang, doctest includes <ciso646>, which GCC's library answers with a #warning.
+target_compile_options(unit_tests PRIVATE $<$<CXX_COMPILER_ID:Clang>:-Wno-cpp>)
 add_test(NAME unit COMMAND unit_tests)
 
 if(PGMAHOUT_FUZZ)
