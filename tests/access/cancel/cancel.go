@@ -16,7 +16,11 @@ func main() {
 	if err != nil {
 		panic(err)
 	}
+	// An exit before the cancel is answered would close its connection early, which crashes PgBouncer 1.18.
+	answered := make(chan struct{})
+	defer func() { <-answered }()
 	go func() {
+		defer close(answered)
 		fmt.Scanln()
 		session.PgConn().CancelRequest(always)
 	}()
