@@ -35,6 +35,13 @@ model::NodeState noted(int id, std::int64_t ms_ago) {
   return node;
 }
 
+// Its WAL receiver has exited since its guard's last check.
+model::NodeState just_cut_off(int id, std::int64_t ms_ago) {
+  auto node = silent_standby(id);
+  node.server->longest_silence_ms = ms_ago;
+  return node;
+}
+
 // Two standbys without their primary, whose port returns a configurable error.
 struct Orphans : FakeNode {
   struct WithoutPrimary : Sql {
@@ -110,6 +117,17 @@ TEST_CASE("the time when the old primary was last heard is reported only if a st
   CHECK(after({silent_standby(0), noted(1, 2500)}).last_heard() == kObservedAt - Duration{2500});
   CHECK_FALSE(after({silent_standby(0)}).last_heard());
   CHECK_FALSE(after({}).last_heard());
+}
+
+TEST_CASE("the guard's note of a WAL receiver that just exited gives a gap, and shortens no wait") {
+  auto silence = after({just_cut_off(0, 3100), just_cut_off(1, 3400)});
+  CHECK(silence.last_heard() == kObservedAt - Duration{3100});
+  CHECK(silence.is_doubtful());
+  CHECK(silence.since() == kObservedAt);
+  CHECK(after({just_cut_off(0, 3100), noted(1, 2500)}).last_heard() ==
+        kObservedAt - Duration{2500});
+  silence.add_observation({{silent_standby(0)}}, kObservedAt);
+  CHECK_FALSE(silence.last_heard());
 }
 
 TEST_CASE(

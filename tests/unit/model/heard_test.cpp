@@ -10,6 +10,13 @@ TEST_CASE("a silence counts from when the primary was last heard") {
   CHECK(model::silence_by(record, 10500) == 5500);
 }
 
+TEST_CASE("the record of a running WAL receiver gives the longest that the silence can be") {
+  const auto record = to_text(model::Heard{.written = 9000, .last = 5000, .receiving = true});
+  CHECK(model::longest_silence_by(record, 9500) == 4500);
+  CHECK_FALSE(model::longest_silence_by(record, 10501).has_value());
+  CHECK_FALSE(model::longest_silence_by("", 9000).has_value());
+}
+
 TEST_CASE("a record is ignored if it is old, from another boot, or of a running WAL receiver") {
   const auto record = to_text(model::Heard{.written = 9000, .last = 5000, .receiving = false});
   CHECK_FALSE(model::silence_by(record, 10501).has_value());

@@ -80,6 +80,15 @@ TEST_CASE("a server's state") {
   CHECK_FALSE(observe::parse_server_state(bad).has_value());
 }
 
+TEST_CASE("a guard's note that still shows a WAL receiver only limits the silence") {
+  auto rows = of_a_standby("10.00 3.00\n");
+  rows.rows[0][13] = "9000 8000 1\n";
+  const auto state = observe::parse_server_state(rows);
+  REQUIRE(state.has_value());
+  CHECK_FALSE(state->silent_ms.has_value());
+  CHECK(state->longest_silence_ms == 2000);
+}
+
 // GCC's sanitizers miss a number that overflows every integer type. The fuzzer finds it, starting
 // from tests/fuzz/answers/server_uptime.
 TEST_CASE("an impossible uptime gives no silence duration") {

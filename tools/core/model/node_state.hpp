@@ -35,7 +35,10 @@ struct ServerState {
   bool receiving = false;  ///< a WAL receiver is streaming
   std::optional<std::int64_t> heard_ms_ago;  ///< age of the WAL receiver's last message
   std::optional<std::int64_t> silent_ms;     ///< the same by the guard, once the receiver is gone
-  std::string sender_host;                   ///< the server that the WAL receiver streams from
+  /// An upper limit for it, known also before the guard has seen the receiver gone. Agents do not
+  /// send it.
+  std::optional<std::int64_t> longest_silence_ms;
+  std::string sender_host;  ///< the server that the WAL receiver streams from
   std::string sender;
   int sender_port = 0;
   std::string follows_host;  ///< the server in its primary_conninfo

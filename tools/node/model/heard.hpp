@@ -28,4 +28,9 @@ struct Heard {
 [[nodiscard]] std::optional<std::int64_t> silence_by(const std::string& record,
                                                      std::int64_t uptime);
 
+/// The same, also if a WAL receiver was running. That receiver may have heard the primary after the
+/// record was written, so this is only an upper limit. No promotion may rest on it.
+[[nodiscard]] std::optional<std::int64_t> longest_silence_by(const std::string& record,
+                                                             std::int64_t uptime);
+
 }  // namespace pgmahout::model

@@ -156,7 +156,9 @@ model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   state.sender_host = row.text();
   state.sender_port = static_cast<int>(row.number());
   const std::string heard = row.text();
-  state.silent_ms = model::silence_by(heard, uptime_ms(row.text()));
+  const auto uptime = uptime_ms(row.text());
+  state.silent_ms = model::silence_by(heard, uptime);
+  state.longest_silence_ms = model::longest_silence_by(heard, uptime);
   state.follows_host = row.text();
   state.followed_host = row.text();
   state.elected = row.flag();

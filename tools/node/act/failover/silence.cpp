@@ -19,10 +19,13 @@ std::optional<ports::Duration> silence_at(const model::ServerState& standby,
 void Silence::add_observation(const model::Observation& seen, ports::TimePoint at) {
   asked_ = at;
   heard_.clear();
+  noted_.reset();
   for (const auto& node : seen.nodes) {
     if (!node.is_confirmer()) continue;
     const auto silence = silence_at(*node.server, longest_);
     heard_[node.id] = silence ? std::optional(at - *silence) : std::nullopt;
+    if (const auto longest = node.server->longest_silence_ms; longest && !silence)
+      noted_ = std::max(noted_, std::optional(at - ports::Duration{*longest}));
   }
 }
 
@@ -45,9 +48,8 @@ ports::TimePoint Silence::since() const {
 }
 
 std::optional<ports::TimePoint> Silence::last_heard() const {
-  std::optional<ports::TimePoint> last;
-  for (const auto& [id, heard] : heard_)
-    if (heard) last = std::max(last.value_or(*heard), *heard);
+  auto last = noted_;
+  for (const auto& [id, heard] : heard_) last = std::max(last, heard);
   return last;
 }
 

@@ -24,13 +24,16 @@ class Silence {
   [[nodiscard]] bool is_doubtful() const;
   /// The last moment at which any standby may have heard the primary.
   [[nodiscard]] ports::TimePoint since() const;
-  /// The same by the known times only.
+  /// The last moment at which a standby is known to have heard it. The gap in the journal counts
+  /// from here. Unlike `since`, it may be too early.
   [[nodiscard]] std::optional<ports::TimePoint> last_heard() const;
 
  private:
   ports::Duration longest_;
   ports::TimePoint asked_;
   std::map<int, std::optional<ports::TimePoint>> heard_;  ///< by standby
+  /// The latest time that the guards of the standbys with an unknown time have noted.
+  std::optional<ports::TimePoint> noted_;
 };
 
 }  // namespace pgmahout::act
