@@ -38,6 +38,7 @@
         name: "{{ item.node }}"
         groups: [pgmahout_rebooted]
         update_successor: "{{ operation_answer.to if item.node == operation_answer.from else '' }}"
+        update_keeps_primary: "{{ operation_answer['update'].keeps_primary | default(false) }}"
       changed_when: false
       loop: "{{ operation_answer['update'].nodes }}"
       loop_control:

@@ -81,6 +81,7 @@
         name: "{{ item.node }}"
         groups: [pgmahout_updated]
         update_node: "{{ item }}"
+        update_keeps_primary: "{{ update_in_place }}"
       changed_when: false
       loop: "{{ update_nodes }}"
       loop_control:

@@ -14,8 +14,8 @@ target_compile_definitions(pgmahout_core PUBLIC PGMAHOUT_VERSION="${PROJECT_VERS
 
 file(GLOB_RECURSE NODE_SOURCES CONFIGURE_DEPENDS node/*.cpp)
 file(GLOB PROGRAM_SOURCES CONFIGURE_DEPENDS node/programs/*.cpp)
-set(REWIND_FILTER_SOURCE ${CMAKE_CURRENT_SOURCE_DIR}/node/programs/preload/rewind_filter.cpp)
-list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES} ${REWIND_FILTER_SOURCE})
+file(GLOB PRELOAD_SOURCES node/programs/preload/*.cpp)
+list(REMOVE_ITEM NODE_SOURCES ${PROGRAM_SOURCES} ${PRELOAD_SOURCES})
 add_library(pgmahout_node STATIC ${NODE_SOURCES})
 target_link_libraries(pgmahout_node PUBLIC pgmahout_core PRIVATE PkgConfig::LIBCURL PkgConfig::SECCOMP)
 
@@ -52,12 +52,17 @@ endforeach()
 install(PROGRAMS node/programs/on_device.sh DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout RENAME on_device
   COMPONENT node)
 
-# pg_rewind loads it, and has no sanitizers: so it gets none of our options.
-add_library(rewind_filter MODULE ${REWIND_FILTER_SOURCE})
-set_target_properties(rewind_filter PROPERTIES PREFIX "")
+# pg_rewind and PostgreSQL load these, and have no sanitizers: so they get none of our options.
+foreach(library IN ITEMS rewind_filter commit_guard)
+  add_library(${library} MODULE node/programs/preload/${library}.cpp)
+  set_target_properties(${library} PROPERTIES PREFIX "")
+  add_dependencies(on_node ${library})
+  install(TARGETS ${library} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
+endforeach()
 target_link_libraries(rewind_filter PRIVATE PkgConfig::LIBPQ ${CMAKE_DL_LIBS})
-add_dependencies(on_node rewind_filter)
-install(TARGETS rewind_filter DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
+target_include_directories(commit_guard PRIVATE core)
+target_compile_options(commit_guard PRIVATE -fno-exceptions)
+target_link_options(commit_guard PRIVATE -nostdlib++ -static-libgcc)
 
 # The distribution's tmpfiles and logrotate limit the files that grow on a node.
 install(FILES node/programs/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME pgmahout.conf COMPONENT node)

@@ -1,4 +1,5 @@
 """A client cancels its query over a second connection, which must reach the same server."""
+import functools
 import hashlib
 import hmac
 import itertools
@@ -93,8 +94,8 @@ def test_a_client_that_closes_the_cancel_at_once(cluster, port):
             send(connection, b"X", b"")
 
 
-@pytest.fixture(scope="module")
-def drivers():
+@functools.cache
+def build_drivers():
     """The suite's command has fetched node-postgres, because these namespaces have no way out."""
     WORKPLACE.mkdir(parents=True, exist_ok=True)
     run("javac", "-d", WORKPLACE, SOURCES / "Cancel.java")
@@ -103,9 +104,10 @@ def drivers():
 
 @pytest.mark.parametrize("port", (5432, *PROXIED))
 @pytest.mark.parametrize("driver", DRIVERS)
-def test_drivers_cancel(drivers, cluster, driver, port):
+def test_drivers_cancel(cluster, driver, port):
     """Each program starts a query of a minute, cancels it when it reads a line, and prints the SQLSTATE."""
     skip_where_pgbouncer_crashes(port, driver)
+    build_drivers()
     where = {"PGHOST": CLIENTS[0], "PGPORT": str(port), "PGUSER": "ann", "PGDATABASE": "shop", "PGPASSWORD": PASSWORD}
     with subprocess.Popen(DRIVERS[driver], env=os.environ | where, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as program:
         wait_until(lambda: sleepers(cluster) == 1 or program.poll() is not None, "the query runs")

@@ -136,7 +136,7 @@ def test_what_is_linked_is_depended_on(folder: Path) -> None:
         expect(f"libc6 (>= {newest})" in depends, f"{name} needs libc6 {newest}, and says {depends}")
 
 
-@pytest.mark.parametrize("program", (*PROGRAMS, "usr/libexec/pgmahout/rewind_filter.so"))
+@pytest.mark.parametrize("program", (*PROGRAMS, "usr/libexec/pgmahout/rewind_filter.so", "usr/libexec/pgmahout/commit_guard.so"))
 def test_nothing_of_the_compiler_is_loaded(folder: Path, program: str) -> None:
     """A node has an older C++ library, and whoever makes the builder's directory there must not get in by that."""
     headers = said("objdump", "-p", unpacked("pgmahout-node", folder) / program)

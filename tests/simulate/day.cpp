@@ -28,6 +28,7 @@ constexpr std::uint64_t kOfFaults = 0x6661756C74;
 constexpr std::uint64_t kFirstDayOfMajority = 1'000'000'000;
 constexpr std::uint64_t kFirstRareDay = 2'000'000'000;
 constexpr std::uint64_t kFirstDayInUse = 3'000'000'000;
+constexpr std::uint64_t kFirstDayOfImpatience = 3'250'000'000;
 constexpr std::uint64_t kFirstDayOfOtherSorting = 3'500'000'000;
 constexpr std::uint64_t kFirstDayOfParts = 4'000'000'000;
 constexpr std::uint64_t kFirstDayOfLadders = 5'000'000'000;
@@ -37,12 +38,17 @@ constexpr Time kToClimb{300'000'000};
 
 bool has_ladders(std::uint64_t number) { return number >= kFirstDayOfLadders; }
 
+bool has_impatience(std::uint64_t number) {
+  return number >= kFirstDayOfImpatience && number < kFirstDayOfOtherSorting;
+}
+
 bool has_other_sorting(std::uint64_t number) {
   return number >= kFirstDayOfOtherSorting && number < kFirstDayOfParts;
 }
 
 // Among the days of the ladders, every fourth run of sixteen.
 bool has_parts(std::uint64_t number) {
+  if (has_impatience(number)) return number % 4 == 1;
   return number >= kFirstDayOfParts && (!has_ladders(number) || number / 16 % 4 == 3);
 }
 
@@ -57,6 +63,7 @@ bool has_witness(std::uint64_t number) {
 
 // One day in three of the ladders has the faults of the other days, which they must not make worse.
 Beginning beginning_of(std::uint64_t number) {
+  if (has_impatience(number)) return Beginning::impatient;
   if (has_ladders(number) && number % 3 != 0) return Beginning::for_ladders;
   if (has_parts(number)) return has_witness(number) ? Beginning::with_witness : Beginning::ordinary;
   if (has_ladders(number)) return static_cast<Beginning>(number / 3 % 3);
@@ -110,7 +117,7 @@ model::Cluster cluster_of(std::uint64_t number) {
   for (int id = 0; id < hosts_of(number); ++id) cluster.nodes.push_back(node_of(id, number));
   cluster.replication.confirmations = hosts_of(number) > 3 ? 2 : 1;
   if (has_parts(number)) give_parts(cluster, number);
-  if (number % 8 == 3) {
+  if (number % 8 == 3 && !has_impatience(number)) {
     cluster.replication.synchronous = model::Synchronous::off;
     cluster.replication.durability = model::Durability::preferred;
   }
@@ -205,6 +212,7 @@ Day live(std::uint64_t number, const Schedule& schedule, const Telling& telling)
   if (number >= kFirstDayOfSwitches) return live_switches(number, telling);
   World world(number, cluster_of(number), manager_of(number), telling);
   world.has_ladders = has_ladders(number);
+  world.has_administrator = has_impatience(number);
   if (has_other_sorting(number)) world.sorts_otherwise = 1 + static_cast<int>(number / 8 % 2);
   world.icmp_passes = number % 4 != 1;
   write(world);

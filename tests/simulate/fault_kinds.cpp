@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "node/act/alone/go_alone.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/model/witness_record.hpp"
 #include "pgpool.hpp"
@@ -86,6 +87,16 @@ bool is_standby_at_work(const Postgres& server) {
 void fill(World& world, int host, const Fault& fault) {
   host_of(world, host).data_full = true;
   server_of(world, host).run_out_of_space(fault.delay);
+}
+
+void starve_standbys(World& world, int primary, bool starves) {
+  for (int host = 0; host < world.size(); ++host)
+    if (host != primary) host_of(world, host).data_full = starves;
+}
+
+void empty_names(World& world, int host, const Fault& /*fault*/) {
+  server_of(world, host).file.names.clear();
+  server_of(world, host).reload();
 }
 
 void admit_nobody(Postgres& server) { server.admits_nobody = server.answers(); }
@@ -386,6 +397,30 @@ constexpr std::array kKinds{
     FaultKind{"a shared catalog is locked", kLongest,
               [](World& world, int, const Fault&) { world.catalog_is_locked = true; },
               [](World& world, int, const Fault&) { world.catalog_is_locked = false; }},
+    FaultKind{"no standby streams", kLongest,
+              [](World& world, int host, const Fault&) { starve_standbys(world, host, true); },
+              [](World& world, int host, const Fault&) { starve_standbys(world, host, false); }},
+    FaultKind{"the standbys stream, and get nothing", kLongest,
+              [](World& world, int host, const Fault&) { server_of(world, host).sends_no_wal = true; },
+              [](World& world, int host, const Fault&) { server_of(world, host).sends_no_wal = false; }},
+    FaultKind{"the names are emptied by hand", kLongest, empty_names, nothing},
+    FaultKind{"the server lacks the commit guard", kLongest,
+              [](World& world, int host, const Fault&) { server_of(world, host).is_guarded = false; },
+              [](World& world, int host, const Fault&) { server_of(world, host).is_guarded = true; }},
+    FaultKind{"an administrator goes alone", kLongest,
+              [](World& world, int host, const Fault&) {
+                if (!world.is_up(host)) return;
+                world.run(host, "agent", [](Ports& ports) {
+                  std::ignore = act::go_alone(ports.context(ports::Duration{60000}));
+                });
+              },
+              nothing},
+    FaultKind{"a stranger streams under a node's name", kLongest,
+              [](World& world, int host, const Fault&) { server_of(world, host).has_stranger = true; },
+              [](World& world, int host, const Fault&) { server_of(world, host).has_stranger = false; }},
+    FaultKind{"waiting commits are cancelled", kLongest,
+              [](World& world, int host, const Fault&) { server_of(world, host).cancel_commits(); },
+              nothing},
 };
 
 }  // namespace

@@ -19,6 +19,6 @@ struct FaultKind {
 
 /// So many kinds at the end are never drawn by chance. Two of them at once can lie outside the
 /// promises.
-inline constexpr int kDeliberateKinds = 14;
+inline constexpr int kDeliberateKinds = 21;
 
 }  // namespace pgmahout::simulate

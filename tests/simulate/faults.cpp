@@ -301,6 +301,34 @@ Schedule draw_unanswered_question(Random& random, int /*hosts*/, Time from) {
   return {lasting(drawn_from(random, kHarms, kPrimary, from), 2 * kAllDay, 2 * kAllDay, random)};
 }
 
+// Commits hang, somebody does something about it, and the primary is lost. The standbys get WAL
+// again about then. Without the commit guard, the other nodes need a moment to learn of an edit.
+Schedule draw_impatience(Random& random, int hosts, Time from) {
+  constexpr std::array<std::string_view, 2> kHangs{"no standby streams",
+                                                   "the standbys stream, and get nothing"};
+  constexpr std::array<std::string_view, 6> kDeeds{
+      "an administrator goes alone",   "an administrator goes alone",
+      "the names are emptied by hand", "the names are emptied by hand",
+      "waiting commits are cancelled", "a stranger streams under a node's name"};
+  Fault hang = drawn_from(random, kHangs, kPrimary, from);
+  const Fault deed = drawn_from(random, kDeeds, kPrimary, from + random.between(kQuick, kClose));
+  Fault loss =
+      drawn_from(random, kLosses, kPrimary, deed.when + random.between(Time{0}, 3 * kClose));
+  Schedule schedule;
+  if (name_of(deed) == "the names are emptied by hand" && random.chance(40)) {
+    hang.kind = kind_called(kHangs.front());
+    loss.when += kClose;
+    schedule.push_back(drawn(random, "the server lacks the commit guard", kPrimary, from));
+    schedule.back().lasts = loss.when - from;
+  } else if (random.chance(40)) {
+    for (int host = 1; host < hosts; ++host)
+      if (random.chance(70)) schedule.push_back(drawn(random, "no space for records", host, from));
+  }
+  hang.lasts = loss.when - from + random.between(Time{0}, kQuick) - kShortest;
+  schedule.insert(schedule.end(), {hang, deed, loss});
+  return schedule;
+}
+
 struct Opening {
   int percent;
   Schedule (*draw)(Random& random, int hosts, Time from);
@@ -332,10 +360,13 @@ constexpr std::array kOpeningsForLadders{Opening{45, draw_useless_primary},
                                          Opening{45, draw_stuck_node},
                                          Opening{10, draw_unanswered_question}};
 
+constexpr std::array kOpeningsOfImpatience{Opening{100, draw_impatience}};
+
 // How a day begins. An ordinary one mostly begins with nothing in particular.
 Schedule draw_opening(Random& random, int hosts, Time from, Beginning beginning) {
-  const std::array<std::span<const Opening>, 5> all{kOpenings, kRareOpenings, kOpeningsInUse,
-                                                    kOpeningsWithWitness, kOpeningsForLadders};
+  const std::array<std::span<const Opening>, 6> all{kOpenings,           kRareOpenings,
+                                                    kOpeningsInUse,      kOpeningsWithWitness,
+                                                    kOpeningsForLadders, kOpeningsOfImpatience};
   const auto openings = all.at(static_cast<std::size_t>(beginning));
   int drawn = random.below(100);
   for (const auto& opening : openings) {
@@ -417,6 +448,7 @@ Schedule draw_faults(Random& random, int hosts, Time from, Time until, Beginning
     return schedule;
   if (beginning == Beginning::with_witness && !schedule.empty() && random.chance(40))
     return schedule;
+  if (beginning == Beginning::impatient && random.chance(60)) return schedule;
   if (beginning == Beginning::for_ladders && random.chance(40)) return schedule;
   const int faults = schedule.empty() ? 1 + random.below(5) : random.below(3);
   Time when = schedule.empty() ? from : schedule.back().when;

@@ -24,7 +24,14 @@ using Schedule = std::vector<Fault>;
 
 /// Rare days begin with a situation that ordinary days hardly ever reach. Days in use have faults
 /// that people and storage cause. Days for the ladders have faults that do not end by themselves.
-enum class Beginning : std::uint8_t { ordinary, rare, in_use, with_witness, for_ladders };
+enum class Beginning : std::uint8_t {
+  ordinary,
+  rare,
+  in_use,
+  with_witness,
+  for_ladders,
+  impatient
+};
 
 /// The faults of a day, some of them in the middle of what the last one set off.
 [[nodiscard]] Schedule draw_faults(Random& random, int hosts, Time from, Time until,

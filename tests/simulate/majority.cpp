@@ -11,6 +11,7 @@
 #include "node/act/guard/server_watch.hpp"
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/records/last_observation.hpp"
+#include "node/act/replication/synchronous_standbys.hpp"
 #include "node/observe/server.hpp"
 
 namespace pgmahout::simulate {
@@ -109,6 +110,7 @@ const act::Manager& majority_manager() {
       .attach = nothing_to_tell<const model::Node&>,
       .detach = nothing_to_tell<const model::Node&>,
       .set_paused = nothing_to_tell<bool>,
+      .wait_for_standbys = act::put_synchronous_names,
       .forget_leaders = nothing_to_tell<>,
       .reload = nothing_to_tell<>,
       .restart = nothing_to_tell<>,

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/commit_guard_names.hpp"
 #include "witness.hpp"
 #include "world.hpp"
 
@@ -308,17 +309,38 @@ void Postgres::confirm(int standby, int connection, Lsn upto) {
 
 // The standbys that synchronous_standby_names lists are the others that confirm; how many of them
 // is what the inventory says.
+std::optional<Lsn> Postgres::acknowledged() const {
+  std::vector<Lsn> reported;
+  for (const auto& [standby, sender] : senders_)
+    if (world_.cluster.confirms(world_.cluster.at(standby))) reported.push_back(sender.confirmed);
+  if (has_stranger && !is_guarded) reported.push_back(end);
+  const auto needed = static_cast<std::size_t>(world_.cluster.replication.confirmations);
+  if (live_.names.empty() || reported.size() < needed) return std::nullopt;
+  std::ranges::sort(reported, std::greater{});
+  return reported.at(needed - 1);
+}
+
 bool Postgres::is_confirmed(Lsn position) const {
-  if (live_.names.empty()) return true;
-  const auto have = std::ranges::count_if(senders_, [&](const auto& each) {
-    return each.second.confirmed >= position &&
-           world_.cluster.confirms(world_.cluster.at(each.first));
-  });
-  return have >= world_.cluster.replication.confirmations;
+  return live_.names.empty() || acknowledged() >= position;
+}
+
+bool Postgres::is_witness(int node) const { return world_.cluster.at(node).witness; }
+
+bool Postgres::lets_no_commit_alone() const {
+  return is_guarded && world_.hosts.at(static_cast<std::size_t>(id_))
+                           .disk->read(model::commit_guard::kPromiseRecord);
+}
+
+// With the guard a commit goes on waiting, and its client has no answer any more.
+void Postgres::cancel_commits() {
+  for (auto& each : waiting_)
+    if (const auto row = std::exchange(each.row, std::nullopt); row && !is_guarded)
+      world_.ledger.acknowledge(id_, *row);
 }
 
 void Postgres::acknowledge() {
   if (phase != Phase::primary || !world_.is_up(id_)) return;
+  if (live_.names.empty() && world_.has_administrator && lets_no_commit_alone()) waiting_.clear();
   while (!waiting_.empty() && is_confirmed(waiting_.front().end)) {
     if (const auto row = waiting_.front().row) world_.ledger.acknowledge(id_, *row);
     waiting_.erase(waiting_.begin());

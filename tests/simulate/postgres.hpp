@@ -85,6 +85,9 @@ class Postgres {
   bool admits_nobody = false;  ///< every login fails, and no client commits
   bool replay_is_stuck = false;
 
+  bool is_guarded = true;     ///< it has loaded the commit guard
+  bool has_stranger = false;  ///< a receiver with a node's name has all its WAL at once
+
   bool our_logins_wait = false;  ///< and our statements; Pgpool-II and clients notice nothing
 
   [[nodiscard]] bool needs_a_ladder() const {
@@ -122,6 +125,11 @@ class Postgres {
   void commit(int row);
   /// The same for a probe, which has no row.
   void commit_probe();
+  /// The clients' timeouts cancel all commits that wait.
+  void cancel_commits();
+  /// How far as many standbys have come as a commit needs; nothing if too few of them count.
+  [[nodiscard]] std::optional<model::Lsn> acknowledged() const;
+  [[nodiscard]] bool is_witness(int node) const;
   /// Since when the oldest probe's commit waits for standbys.
   [[nodiscard]] std::optional<Time> probe_waits_since() const;
   /// Its machine's clock is set forward: all have been silent for long now.
@@ -180,6 +188,7 @@ class Postgres {
   void receive_wal(int source, int connection, const BranchPtr& from, model::Lsn upto);
   void confirm(int standby, int connection, model::Lsn upto);
   void acknowledge();
+  [[nodiscard]] bool lets_no_commit_alone() const;
   [[nodiscard]] bool is_confirmed(model::Lsn position) const;
   [[nodiscard]] bool has_sender(int standby, int connection) const {
     const auto found = senders_.find(standby);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "node/act/records/alone_record.hpp"
 #include "node/model/heard.hpp"
 #include "pgpool.hpp"
 
@@ -150,7 +151,11 @@ Row Session::state() const {
       std::nullopt,
       flag(!note(".pgmahout-trouble-pages").empty()),
       std::nullopt,
-      flag(standby && node_ == owner_.world.sorts_otherwise)};
+      flag(standby && node_ == owner_.world.sorts_otherwise),
+      flag(owner_.world.hosts.at(static_cast<std::size_t>(node_))
+               .disk->read(act::kAloneRecord)
+               .has_value()),
+      flag(false)};
 }
 
 Rows Session::senders(const std::vector<std::string>& columns) const {

@@ -108,7 +108,19 @@ model::Result<Rows> wal_and_slot(Session& session, const ports::Query& query) {
   for (const auto& slot : array_of(parameter(query, 0)))
     if (server.slots.contains(slot))
       row.back() = to_string(server.slot_positions.try_emplace(slot, server.end).first->second);
+  row.push_back(flag(std::ranges::any_of(
+      server.streaming(), [&](const auto& standby) { return !server.is_witness(standby.first); })));
+  row.push_back(flag(false));
   return Rows{.rows = {row}};
+}
+
+model::Result<Rows> how_commits_wait(Session& session, const ports::Query& /*query*/) {
+  const auto& server = session.server();
+  return Rows{
+      .rows = {{flag(server.phase == Phase::recovery), to_string(server.control.system_identifier),
+                server.live().names, flag(server.is_guarded), to_string(server.end),
+                server.acknowledged().transform([](auto lsn) { return to_string(lsn); }),
+                std::nullopt}}};
 }
 
 model::Result<Rows> is_streaming(Session& session, const ports::Query& query) {
@@ -122,6 +134,12 @@ constexpr std::array kStatements{
     Statement{"pg_control_recovery",
               [](Session& session, const ports::Query&) -> model::Result<Rows> {
                 return Rows{.columns = {}, .rows = {session.state()}};
+              }},
+    Statement{"starts_with(application_name", how_commits_wait},
+    Statement{"AS can_commit",
+              [](Session& session, const ports::Query&) -> model::Result<Rows> {
+                const auto& server = session.server();
+                return one(flag(server.live().names.empty() || server.acknowledged()));
               }},
     Statement{"pg_try_advisory_lock", try_lock},
     // No collation has a version here. Which standby sorts otherwise is the day's choice.

@@ -8,6 +8,7 @@
 #include "data_directory.hpp"
 #include "model/fence_record.hpp"
 #include "model/synchronous.hpp"
+#include "node/act/alone/alone_keeper.hpp"
 #include "node/act/ladder/ladders.hpp"
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/records/last_observation.hpp"
@@ -188,6 +189,8 @@ void World::start_programs(int host) {
            },
            [&] { act::poll_until_stopped(rejoiner, context.deadline, ports::Duration{1000}); }});
       if (ports.world.has_ladders) tasks.emplace_back([&] { climb_ladders(ports); });
+      if (ports.world.has_administrator)
+        tasks.emplace_back([&] { act::keep_alone_records(context); });
       context.runner.run(tasks);
     });
 }

@@ -75,7 +75,8 @@ class World {
   World(const World&) = delete;
   World& operator=(const World&) = delete;
 
-  bool has_ladders = false;  ///< set before the first event
+  bool has_administrator = false;  ///< who wants commits to go on without standbys
+  bool has_ladders = false;        ///< set before the first event
 
   Scheduler scheduler;
   Random random;

@@ -185,11 +185,11 @@ const std::vector<Rooms>& layers_of_act() {
       {"ask_nodes"},
       {"lease", "pause", "replication"},
       {"entrance"},
-      {"backup", "logical", "move", "restart", "switchover", "witness"},
+      {"alone", "backup", "logical", "move", "restart", "switchover", "witness"},
       {"clone", "failover"},
       {"cluster_restore", "prerequisites", "rejoin", "upgrade"},
       {"sites"},
-      {"self_check"},
+      {"self_check", "survivor"},
       {"guard", "ladder"},
       {"patroni", "pgpool"}};
   return kLayers;

@@ -9,6 +9,7 @@ __operation_binary: >-
   else lookup('ansible.builtin.first_found', {'files': __operation_candidates, 'skip': true}) | default('', true) }}
 __operation_switchover_words: >-
   {{ (['--allow-slot-loss'] if allow_slot_loss | default(false) | bool else [])
+  + (['--allow-unlogged-loss'] if allow_unlogged_loss | default(false) | bool else [])
   + (['--end-transactions'] if end_transactions | default(false) | bool else []) }}
 __operation_slowness: >-
   {{ hostvars[(groups['postgres'] | default([]) + [inventory_hostname]) | first].pgmahout_slowness | default(1) }}

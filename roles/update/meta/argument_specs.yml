@@ -40,6 +40,10 @@ argument_specs:
         type: str
         default: ""
         description: The standby to which a primary switches over. If empty, the best one.
+      update_keeps_primary:
+        type: bool
+        default: false
+        description: Whether a primary restarts or reboots in place, instead of switching over.
       update_reboot_seconds:
         type: int
         default: 1800

@@ -34,4 +34,6 @@
     operation_words: "{{ ['--to', update_successor] if update_successor | length > 0 else [] }}"
     operation_command: "{{ update_command }}"
     operation_timeout: "{{ update_wait_seconds }}"
-  when: __update_recovery.stdout | default('') == 'f'
+  when:
+    - __update_recovery.stdout | default('') == 'f'
+    - not update_keeps_primary | bool

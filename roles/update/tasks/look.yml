@@ -14,6 +14,7 @@
 - name: Record the nodes that get updates
   ansible.builtin.set_fact:
     update_nodes: "{{ operation_answer['update'].nodes }}"
+    update_in_place: "{{ operation_answer['update'].keeps_primary | default(false) }}"
 
 - name: Record the nodes whose Pgpool-II must restart
   ansible.builtin.set_fact:

@@ -1,5 +1,5 @@
 ---
-# The files of a running primary are never replaced: new sessions load libraries, which must fit the server.
+# New sessions load libraries, which must fit the server. So a primary switches over first, unless that loses rows.
 - name: Make this node a standby
   ansible.builtin.import_tasks: hand_over.yml
   when: "'postgresql' in update_node.restarts"

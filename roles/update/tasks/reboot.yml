@@ -18,11 +18,19 @@
   changed_when: true
   when: update_cluster.proxy is defined
 
+- name: Stop the primary, so that no standby takes its place
+  ansible.builtin.include_tasks: stop_primary.yml
+  when: __update_stays_primary | bool
+
 - name: Reboot the host
   ansible.builtin.reboot:
     msg: Rebooted by pgmahout
     reboot_timeout: "{{ update_reboot_seconds }}"
     search_paths: [/usr/sbin, /sbin, /usr/bin]
+
+- name: Start the primary again
+  ansible.builtin.include_tasks: start_primary.yml
+  when: __update_stays_primary | bool
 
 - name: Wait until the cluster could spare a node again
   ansible.builtin.include_role:

@@ -7,6 +7,8 @@ __update_packages: >-
   {%- endfor -%}
   {{- names -}}
 __update_ours: "{{ update_node.packages | selectattr('name', 'equalto', 'pgmahout-node') | list | length > 0 }}"
+__update_stays_primary: "{{ update_keeps_primary | bool and __update_recovery.stdout | default('') == 'f' }}"
+__update_is_run_by_manager: "{{ update_layout.manager_service | default('') == update_layout.postgresql_service }}"
 __update_proxies: {haproxy: proxy_service, pgbouncer: pooler_service}
 __update_is_in_recovery:
   - env

@@ -284,6 +284,7 @@ def two_writers_are_seen(trial: Trial) -> None:
 
     def promote() -> None:
         cluster.on(host, "systemctl", "stop", "pgmahout-heal")
+        cluster.on(host, "rm", "/var/lib/pgmahout/commits_wait")
         cluster.sql(host, "ALTER SYSTEM SET synchronous_standby_names = ''")
         cluster.sql(host, "SELECT pg_reload_conf()")
         cluster.sql(host, "SELECT pg_promote()")

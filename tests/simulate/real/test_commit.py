@@ -79,7 +79,7 @@ def test_waiting_commit_and_a_fast_stop(w):
     check(first.rows() == 1, "the row is gone")
 
 
-@holds("sql.cpp: no statement of ours cancels; clients never do",
+@holds("postgres.cpp: cancel_commits, without the commit guard",
        "a waiting commit that is cancelled counts as done, with a warning, and is visible")
 def test_cancelled_commit_is_acknowledged(w):
     first, _, _, commit = waiting_commit(w)

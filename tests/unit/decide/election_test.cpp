@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "decide/observed.hpp"
+#include "decide/present_primary.hpp"
 
 using namespace pgmahout;
 using namespace observed;
@@ -155,4 +156,25 @@ TEST_CASE("of standbys with the same WAL the one without a backlog wins, unless 
             .candidates == std::vector{1, 2});
   frozen.nodes.at(1).server->receive = {kEnd + 8};
   CHECK(elected(frozen.nodes).candidates == std::vector{1, 2});
+}
+
+TEST_CASE("no count of standbys is a proof if one of them knows that the primary went alone") {
+  auto knowing = standby(2, 100);
+  knowing.server->knows_of_alone = true;
+  CHECK_FALSE(elected({silent(0), standby(1, 200), knowing}).promote);
+  CHECK(elected({silent(0), standby(1, 200), knowing}, kPreferred).verdict.loss ==
+        model::Loss::unknown);
+}
+
+TEST_CASE("a survivor stays the primary beside nodes that return with a primary of their own") {
+  auto returned = standby(0, 900);
+  returned.server->in_recovery = false;
+  auto follower = standby(1, 900);
+  follower.server->follows = returned.name;
+  auto survivor = standby(2, 600, history(11, {{1, 500}}));
+  survivor.server->in_recovery = false;
+  model::Observation seen{{returned, follower, survivor}};
+  CHECK(decide::present_primary(seen, {}) == &seen.nodes.front());
+  seen.nodes.back().server->is_survivor = true;
+  CHECK(decide::present_primary(seen, {}) == &seen.nodes.back());
 }

@@ -85,3 +85,27 @@ TEST_CASE("a follower's lag") {
   }
   SUBCASE("grows while nobody is heard") { CHECK(lag.age(61000) == 60000); }
 }
+
+TEST_CASE(
+    "a site that refuses our login may lead, unless one of its servers shows that it follows") {
+  std::vector<model::SiteServer> others{{.address = "down"},
+                                        {.address = "new", .refuses_us = true}};
+  CHECK(decide::may_lead_unseen(others) == &others.back());
+  CHECK(decide::may_lead_unseen(std::span(others).first(1)) == nullptr);
+  others.push_back({.reach = wal_through({1}), .is_follower = true});
+  CHECK(decide::may_lead_unseen(others) == nullptr);
+}
+
+TEST_CASE("the last follower that runs is rewound only when another streams again") {
+  const auto ahead = wal_through({1});
+  auto primary = primary_with(wal_through({1, 2}));
+  primary.address = "primary";
+  const model::SiteServer waiting{.reach = ahead};
+  const model::SiteServer rewinding;
+  const model::SiteServer streaming{.reach = primary.reach, .sender = "primary"};
+  CHECK(decide::stays_promotable(ahead, primary, std::vector{waiting, rewinding}, 2));
+  CHECK(decide::stays_promotable(ahead, primary, std::vector{waiting, rewinding}, 1));
+  CHECK_FALSE(decide::stays_promotable(ahead, primary, std::vector{rewinding, waiting}, 1));
+  CHECK_FALSE(decide::stays_promotable(ahead, primary, std::vector{streaming, rewinding}, 2));
+  CHECK_FALSE(decide::stays_promotable(wal_through({1}, 50), primary, std::vector{waiting}, 1));
+}

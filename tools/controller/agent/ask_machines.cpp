@@ -7,9 +7,11 @@
 #include "controller/agent/reach.hpp"
 #include "controller/agent/today.hpp"
 #include "controller/observe/controller_probe.hpp"
+#include "controller/observe/embedded_scripts.hpp"
 #include "controller/observe/machine_probe.hpp"
 #include "controller/observe/package_updates.hpp"
 #include "controller/observe/proxmox_probe.hpp"
+#include "controller/observe/root_script.hpp"
 #include "controller/observe/ssh_config.hpp"
 
 namespace pgmahout::agent {
@@ -71,6 +73,15 @@ model::Result<void> ask_ssh_routes(ports::Shell& shell, ports::TaskRunner& runne
     cluster.nodes[index].ssh_route = std::move(*answers[index]);
   }
   return {};
+}
+
+model::Result<void> revive_etcd(ports::Shell& shell, const model::Cluster& cluster,
+                                const model::Node& node, const ports::Deadline& deadline) {
+  auto done = model::without_value(
+      ports::run_checked(shell, controller_target(cluster, node),
+                         observe::root_script(std::string(scripts::revive_etcd()), {}), deadline));
+  if (!done) done.error().command.clear();
+  return done;
 }
 
 }  // namespace pgmahout::agent

@@ -26,4 +26,9 @@ namespace pgmahout::agent {
                                                  model::Cluster& cluster,
                                                  const ports::Deadline& deadline);
 
+/// Makes that node the only member of etcd, unless a quorum answers it. That needs root.
+[[nodiscard]] model::Result<void> revive_etcd(ports::Shell& shell, const model::Cluster& cluster,
+                                              const model::Node& node,
+                                              const ports::Deadline& deadline);
+
 }  // namespace pgmahout::agent

@@ -94,6 +94,19 @@ void add_slot_loss_option(CLI::App& command, bool& allowed) {
                    "Change the primary even though its logical slots are lost");
 }
 
+void add_unlogged_loss_option(CLI::App& command, bool& allowed) {
+  command.add_flag("--allow-unlogged-loss", allowed,
+                   "Change the primary even though the rows of its unlogged tables are lost");
+}
+
+bool has_unlogged_rows(Access& access, const decide::Evidence& evidence,
+                       const std::stop_token& stop) {
+  if (evidence.primary == nullptr) return false;
+  const auto tables = agent::ask_unlogged(access.reach(), *evidence.primary,
+                                          {access.clock(), 2 * kRehearsalTimeout, stop});
+  return !tables || !tables->empty();
+}
+
 void add_other_sorting_option(CLI::App& command, bool& allowed) {
   command.add_flag("--allow-other-sorting", allowed,
                    "Accept a node whose C library or ICU differs from the primary's; run pgmahout "
@@ -114,7 +127,8 @@ void ask_what_stays(Access& access, const decide::Evidence& evidence, const Prim
   decide::name_what_stays({.evidence = evidence,
                            .unlogged = agent::ask_unlogged(access.reach(), *asked, deadline),
                            .is_orderly = change.is_orderly,
-                           .allow_slot_loss = change.allow_slot_loss},
+                           .allow_slot_loss = change.allow_slot_loss,
+                           .allow_unlogged_loss = change.allow_unlogged_loss},
                           proposal);
 }
 

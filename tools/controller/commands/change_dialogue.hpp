@@ -51,10 +51,19 @@ void rehearse_at(Access& access, const model::Node& node, const std::stop_token&
 struct PrimaryChange {
   bool is_orderly = true;  ///< the old primary sends all its WAL before it stops
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
 };
 
 /// Adds --allow-slot-loss to a command that changes the primary.
 void add_slot_loss_option(CLI::App& command, bool& allowed);
+
+/// Adds --allow-unlogged-loss to such a command.
+void add_unlogged_loss_option(CLI::App& command, bool& allowed);
+
+/// Whether the primary must keep its role through a restart, because it has rows in unlogged tables
+/// or cannot say.
+[[nodiscard]] bool has_unlogged_rows(Access& access, const decide::Evidence& evidence,
+                                     const std::stop_token& stop);
 
 /// Adds --allow-other-sorting.
 void add_other_sorting_option(CLI::App& command, bool& allowed);

@@ -30,6 +30,7 @@ void add_diagnose(CLI::App& app, Action& action);
 void add_exit_codes(CLI::App& app, Action& action);
 void add_failover(CLI::App& app, Action& action);
 void add_fence(CLI::App& app, Action& action);
+void add_go_alone(CLI::App& app, Action& action);
 void add_history(CLI::App& app, Action& action);
 void add_init(CLI::App& app, Action& action);
 void add_inventory(CLI::App& app, Action& action);

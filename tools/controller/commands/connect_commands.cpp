@@ -60,6 +60,9 @@ model::Result<std::string> target_of_psql(const model::Cluster& cluster, model::
   return passfile ? *target + " passfile=" + *passfile : passfile;
 }
 
+// Without a standby that port leads to the primary.
+constexpr const char* kReadOnlySession = " options='-c default_transaction_read_only=on'";
+
 model::ExitCode open_psql(const ConnectOptions& options) {
   const auto cluster = inventory::load_cluster(options.load);
   if (!cluster) return refuse(cluster.error());
@@ -68,7 +71,9 @@ model::ExitCode open_psql(const ConnectOptions& options) {
   const auto target = target_of_psql(*cluster, *login);
   if (!target) return refuse({target.error()});
   auto arguments = options.for_psql;
-  arguments.insert(arguments.begin(), "--dbname=" + *target);
+  arguments.insert(arguments.begin(),
+                   "--dbname=" + *target +
+                       (login->port == model::ClientPort::read_only ? kReadOnlySession : ""));
   return refuse({ports::local::become_psql(arguments)});
 }
 

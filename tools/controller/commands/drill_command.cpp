@@ -41,6 +41,7 @@ struct DrillOptions {
   bool json = false;
   bool dry_run = false;
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
 
   [[nodiscard]] agent::DrillOrder order() const {
     agent::DrillOrder order{.rounds = rounds, .patience = {}};
@@ -132,7 +133,8 @@ class DrillCommand {
         evidence.primary != nullptr && evidence.primary->name == proposal.from)
       ask_what_stays(access_, evidence,
                      {.is_orderly = order.scenario == model::DrillScenario::switchover,
-                      .allow_slot_loss = options_.allow_slot_loss},
+                      .allow_slot_loss = options_.allow_slot_loss,
+                      .allow_unlogged_loss = options_.allow_unlogged_loss},
                      stop_.token(), proposal);
     if (!options_.json) std::cout << report::proposal_text(proposal, report::stdout_style());
     if (!proposal.allowed()) return end_without(proposal, unhealthy(proposal));
@@ -250,7 +252,10 @@ ExitCode drill_as_wanted(const DrillOptions& options) {
                         .dry_run = options.dry_run,
                         .yes = !options.yes_break.empty(),
                         .json = options.json},
-                       options.other_site, options.allow_slot_loss, options.yes_break);
+                       options.other_site,
+                       {.allow_slot_loss = options.allow_slot_loss,
+                        .allow_unlogged_loss = options.allow_unlogged_loss},
+                       options.yes_break);
   const auto access = Access::open(options.access);
   if (!access) return refuse(access.error());
   return DrillCommand(options, **access).run();
@@ -290,6 +295,7 @@ void add_drill(CLI::App& app, Action& action) {
       ->allow_extra_args(false);
   add_other_site_options(*command, "--other-site", options->other_site);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   command->add_flag("--json", options->json, "Print the report as JSON");
   command->add_flag("--dry-run", options->dry_run, "Show the plan without changing anything");
   command->callback(

@@ -26,6 +26,7 @@ void add_commands(CLI::App& app, cli::Action& action) {
   cli::add_exit_codes(app, action);
   cli::add_failover(app, action);
   cli::add_fence(app, action);
+  cli::add_go_alone(app, action);
   cli::add_history(app, action);
   cli::add_init(app, action);
   cli::add_inventory(app, action);

@@ -20,6 +20,7 @@ struct MoveOptions {
   bool undo = false;
   bool replica_is_gone = false;
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
 };
 
 /// Orders the steps of a move, or of its undoing.
@@ -132,7 +133,9 @@ model::Proposal proposal_to_move(const MoveOptions& options, Access& access,
   auto proposal =
       decide::propose_move(evidence, agent::ask_source(access.reach(), *evidence.primary, deadline),
                            options.allow_slot_loss);
-  ask_what_stays(access, evidence, {.allow_slot_loss = true}, stop, proposal);
+  ask_what_stays(access, evidence,
+                 {.allow_slot_loss = true, .allow_unlogged_loss = options.allow_unlogged_loss},
+                 stop, proposal);
   return proposal;
 }
 
@@ -175,6 +178,7 @@ void add_move(CLI::App& app, Action& action) {
   const auto options = std::make_shared<MoveOptions>();
   add_change_options(*command, options->change);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   auto* undo = command->add_flag("--undo", options->undo,
                                  "Start the nodes again, if the replica has not been promoted");
   command

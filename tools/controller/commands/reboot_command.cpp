@@ -16,6 +16,7 @@ struct RebootOptions {
   decide::RebootRequest request;
   std::filesystem::path playbook;
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
   bool end_transactions = false;
 };
 
@@ -25,6 +26,7 @@ std::string reboot_variables(const RebootOptions& options, const model::Update& 
   for (const auto& each : plan.nodes) nodes += (nodes.empty() ? "" : ",") + each.node;
   return model::to_line({{"nodes", nodes},
                          {"allow_slot_loss", options.allow_slot_loss},
+                         {"allow_unlogged_loss", options.allow_unlogged_loss},
                          {"end_transactions", options.end_transactions}});
 }
 
@@ -39,12 +41,17 @@ model::ExitCode reboot_hosts(const RebootOptions& options) {
   const auto reports = access.poll(stop.token());
   if (stop.token().stop_requested()) return model::ExitCode::interrupted;
   const auto evidence = decide::gather(access.cluster(), reports);
-  Change change{.proposal = decide::propose_reboot(evidence, options.request),
+  auto request = options.request;
+  request.keeps_primary =
+      !options.allow_unlogged_loss && has_unlogged_rows(access, evidence, stop.token());
+  Change change{.proposal = decide::propose_reboot(evidence, request),
                 .question = "Reboot these hosts, one at a time?",
                 .stop = stop.token()};
   if (!change.proposal.from.empty())
-    ask_what_stays(access, evidence, {.allow_slot_loss = options.allow_slot_loss}, stop.token(),
-                   change.proposal);
+    ask_what_stays(access, evidence,
+                   {.allow_slot_loss = options.allow_slot_loss,
+                    .allow_unlogged_loss = options.allow_unlogged_loss},
+                   stop.token(), change.proposal);
   change.make = [&]() -> model::Result<model::ChangeResult> {
     auto task = playbook_task(*site, load, access.cluster());
     task.instead = "playbooks/rolling_reboot.yml";
@@ -74,6 +81,7 @@ void add_reboot(CLI::App& app, Action& action) {
   command->add_flag("--waiting", options->request.only_waiting,
                     "Only the nodes that wait for a reboot, as status shows");
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   add_end_transactions_option(*command, options->end_transactions);
   add_playbook_option(*command, options->playbook);
   command->callback([options, &action] { action = [options] { return reboot_hosts(*options); }; });

@@ -3,6 +3,7 @@
 #include "change_dialogue.hpp"
 #include "commands.hpp"
 #include "controller/agent/order_switchover.hpp"
+#include "controller/decide/changes/left_behind.hpp"
 #include "controller/decide/changes/restart_proposal.hpp"
 #include "decide/status/evidence.hpp"
 #include "decide/status/node_status.hpp"
@@ -22,6 +23,7 @@ struct RestartOptions {
   std::vector<std::string> nodes;
   bool in_place = false;
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
   bool end_transactions = false;
 };
 
@@ -42,8 +44,11 @@ class Restart {
   [[nodiscard]] model::ExitCode run() {
     const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
-    const decide::RestartRequest request{access_.cluster(), reports, options_.nodes,
-                                         options_.in_place};
+    decide::RestartRequest request{access_.cluster(), reports, options_.nodes, options_.in_place};
+    request.in_place = in_place_ =
+        options_.in_place ||
+        (!options_.allow_unlogged_loss && decide::restart_order(request).primary != nullptr &&
+         has_unlogged_rows(access_, decide::gather(access_.cluster(), reports), stop_.token()));
     const auto restart = [&] {
       const auto mute = decide::servers_to_revive(request);
       return mute.empty() ? make(decide::restart_order(request), reports) : revive(mute);
@@ -65,11 +70,14 @@ class Restart {
     const auto order = decide::restart_order(request);
     for (const auto* node : order.standbys) rehearse_at(access_, *node, stop_.token(), proposal);
     if (order.primary == nullptr) return proposal;
+    if (in_place_ && !options_.in_place) proposal.notes.emplace_back(decide::kKeepsUnloggedRows);
     const auto evidence = decide::gather(request.cluster, request.reports);
     if (const auto* acting = request.in_place ? order.primary : evidence.leader)
       rehearse_from(access_, *acting, stop_.token(), proposal);
     if (!request.in_place)
-      ask_what_stays(access_, evidence, {.allow_slot_loss = options_.allow_slot_loss},
+      ask_what_stays(access_, evidence,
+                     {.allow_slot_loss = options_.allow_slot_loss,
+                      .allow_unlogged_loss = options_.allow_unlogged_loss},
                      stop_.token(), proposal);
     return proposal;
   }
@@ -86,8 +94,8 @@ class Restart {
     if (order.primary == nullptr)
       return model::ChangeResult{.what = "restarted; all of them are streaming",
                                  .primary = primary->name};
-    return options_.in_place ? restart_in_place(*order.primary, begun)
-                             : restart_primary_by_switchover(order, begun);
+    return in_place_ ? restart_in_place(*order.primary, begun)
+                     : restart_primary_by_switchover(order, begun);
   }
 
   [[nodiscard]] model::Result<model::ChangeResult> revive(
@@ -192,6 +200,7 @@ class Restart {
   const RestartOptions& options_;
   Access& access_;
   ports::SignalStop stop_;
+  bool in_place_ = false;
 };
 
 model::ExitCode restart(const RestartOptions& options) {
@@ -214,6 +223,7 @@ void add_restart(CLI::App& app, Action& action) {
                     "Restart the primary as the primary: clients wait longer, but unlogged tables "
                     "and logical slots stay");
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   add_end_transactions_option(*command, options->end_transactions);
   command->callback([options, &action] { action = [options] { return restart(*options); }; });
 }

@@ -34,6 +34,7 @@ struct SiteOptions {
   OtherSiteOptions other;
   bool allow_data_loss = false;
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
   bool allow_other_sorting = false;
   bool if_new = false;
 };
@@ -135,7 +136,9 @@ model::ExitCode site_switchover(const SiteOptions& options, Access& from) {
   const SitePair sites{from, **to, stop.token(), options.allow_other_sorting};
   return confirm_and_apply(
       options.change,
-      {.proposal = propose_switchover_of(sites, options.allow_slot_loss),
+      {.proposal =
+           propose_switchover_of(sites, {.allow_slot_loss = options.allow_slot_loss,
+                                         .allow_unlogged_loss = options.allow_unlogged_loss}),
        .question = "Let " + sites.to.cluster().name + " lead? Clients must reconnect to it.",
        .make = [&] { return switch_sites(sites, options.change); },
        .stop = stop.token()});
@@ -145,6 +148,9 @@ model::ExitCode site_promote(const SiteOptions& options, Access& access) {
   const ports::SignalStop stop;
   const auto reports = access.poll(stop.token());
   const auto others = ask_about_other_site(access, reports, stop.token());
+  const auto site = decide::gather(access.cluster(), reports);
+  auto proposal = decide::propose_site_promotion(site, others, options.allow_data_loss);
+  if (site.primary == nullptr) ask_what_stays(access, site, {}, stop.token(), proposal);
   const auto promote = [&]() -> SiteResult {
     const auto primary =
         agent::promote_site(crew_of(access, stop.token(), &reports), options.allow_data_loss,
@@ -153,16 +159,15 @@ model::ExitCode site_promote(const SiteOptions& options, Access& access) {
         primary ? await_site(access, stop.token(), true) : model::without_value(primary);
     if (!done) return std::unexpected(done.error());
     return leads_now(access.cluster(), **primary,
-                     options.allow_data_loss ? "what was lost is unknown" : "nothing was lost");
+                     options.allow_data_loss ? "what was lost is unknown"
+                                             : "nothing was lost but what the plan has named");
   };
   return confirm_and_apply(
-      options.change,
-      {.proposal = decide::propose_site_promotion(decide::gather(access.cluster(), reports), others,
-                                                  options.allow_data_loss),
-       .question = "Let " + access.cluster().name + " accept writes?",
-       .make = [&] { return access.alone("site promote", stop.token(), promote); },
-       .stop = stop.token(),
-       .word = options.allow_data_loss ? access.cluster().name : ""});
+      options.change, {.proposal = proposal,
+                       .question = "Let " + access.cluster().name + " accept writes?",
+                       .make = [&] { return access.alone("site promote", stop.token(), promote); },
+                       .stop = stop.token(),
+                       .word = options.allow_data_loss ? access.cluster().name : ""});
 }
 
 std::string loss_of_follower(const model::Node& node, const nlohmann::json& answer) {
@@ -216,6 +221,8 @@ model::ExitCode site_follow(const SiteOptions& options, Access& access) {
   const auto reports = access.poll(stop.token());
   const auto site = decide::gather(access.cluster(), reports);
   decide::FollowWish wish{.may_lose = options.allow_data_loss, .only_if_new = options.if_new};
+  if (wish.only_if_new && site.primary != nullptr && site.cluster.other_site.may_follow_us())
+    wish.is_rebuilt = decide::is_rebuilt(site, ask_about_other_site(access, reports, stop.token()));
   if (!decide::nodes_to_follow(site, wish).empty())
     wish.is_empty = has_no_tables(access, site, stop.token());
   const auto nodes = decide::nodes_to_follow(site, wish);
@@ -281,16 +288,18 @@ std::expected<std::unique_ptr<Access>, model::Errors> open_other_site(
   return Access::open(options);
 }
 
-model::Proposal propose_switchover_of(const SitePair& sites, bool allow_slot_loss) {
+model::Proposal propose_switchover_of(const SitePair& sites, const PrimaryChange& change) {
   model::Reports here;
   model::Reports there;
   sites.from.runner().run(
       {[&] { here = sites.from.poll(sites.stop); }, [&] { there = sites.to.poll(sites.stop); }});
   const auto from = decide::gather(sites.from.cluster(), here);
   auto proposal = decide::propose_site_switchover(from, decide::gather(sites.to.cluster(), there),
-                                                  allow_slot_loss);
+                                                  change.allow_slot_loss);
   if (from.primary != nullptr)
-    ask_what_stays(sites.from, from, {.allow_slot_loss = true}, sites.stop, proposal);
+    ask_what_stays(sites.from, from,
+                   {.allow_slot_loss = true, .allow_unlogged_loss = change.allow_unlogged_loss},
+                   sites.stop, proposal);
   return proposal;
 }
 
@@ -339,6 +348,7 @@ void add_site(CLI::App& app, Action& action) {
   add_change_options(*command, options->change);
   add_other_site_options(*command, "--to", options->other);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   add_other_sorting_option(*command, options->allow_other_sorting);
   command->add_flag("--allow-data-loss", options->allow_data_loss,
                     "promote: without proof that all WAL has arrived. follow: although this site "

@@ -25,7 +25,8 @@ struct SitePair {
   bool may_sort_otherwise = false;
 };
 
-[[nodiscard]] model::Proposal propose_switchover_of(const SitePair& sites, bool allow_slot_loss);
+[[nodiscard]] model::Proposal propose_switchover_of(const SitePair& sites,
+                                                    const PrimaryChange& change);
 
 /// Returns when clients can write at the new site, and the old one follows.
 [[nodiscard]] model::Result<model::ChangeResult> switch_sites(const SitePair& sites,
@@ -33,7 +34,8 @@ struct SitePair {
 
 /// `pgmahout drill site`: there and back, while a client writes.
 [[nodiscard]] model::ExitCode drill_sites(const ChangeOptions& options,
-                                          const OtherSiteOptions& other, bool allow_slot_loss,
+                                          const OtherSiteOptions& other,
+                                          const PrimaryChange& change,
                                           const std::string& confirmed_name);
 
 }  // namespace pgmahout::cli

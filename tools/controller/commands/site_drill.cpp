@@ -26,14 +26,14 @@ class SiteDrill {
         clock_(sites.from.clock()),
         writer_(sql_, both_addresses(), clock_) {}
 
-  [[nodiscard]] model::Result<model::ChangeResult> run(bool allow_slot_loss) {
+  [[nodiscard]] model::Result<model::ChangeResult> run(const PrimaryChange& allowed) {
     if (auto made = observe::make_ledger(sql_, home_, in_time()); !made)
       return std::unexpected(made.error());
     const SitePair back{sites_.to, sites_.from, sites_.stop};
     std::jthread writing([this](const std::stop_token& stop) { writer_.write(stop); });
     auto done = await_write();
     const auto there = done ? longest_gap_of(sites_) : std::unexpected(done.error());
-    done = there ? show_proposal(options_, propose_switchover_of(back, allow_slot_loss))
+    done = there ? show_proposal(options_, propose_switchover_of(back, allowed))
                  : model::without_value(there);
     const auto home = done ? longest_gap_of(back) : std::unexpected(done.error());
     writing.request_stop();
@@ -109,7 +109,7 @@ class SiteDrill {
 }  // namespace
 
 model::ExitCode drill_sites(const ChangeOptions& options, const OtherSiteOptions& other,
-                            bool allow_slot_loss, const std::string& confirmed_name) {
+                            const PrimaryChange& allowed, const std::string& confirmed_name) {
   const auto from = Access::open(options.access);
   if (!from) return refuse(from.error());
   const auto to = open_other_site(options.access, other);
@@ -120,7 +120,7 @@ model::ExitCode drill_sites(const ChangeOptions& options, const OtherSiteOptions
                     .what = "nothing was changed: the cluster's name is " + name}});
   const ports::SignalStop stop;
   const SitePair sites{**from, **to, stop.token()};
-  auto proposal = propose_switchover_of(sites, allow_slot_loss);
+  auto proposal = propose_switchover_of(sites, allowed);
   proposal.command = "drill";
   proposal.steps.emplace_back("change back in the same way, while a test client writes");
   if (proposal.from.empty() && proposal.allowed())
@@ -130,7 +130,7 @@ model::ExitCode drill_sites(const ChangeOptions& options, const OtherSiteOptions
   return confirm_and_apply(
       options, {.proposal = proposal,
                 .question = "Change the site twice? Clients lose their sessions both times.",
-                .make = [&] { return SiteDrill(sites, options).run(allow_slot_loss); },
+                .make = [&] { return SiteDrill(sites, options).run(allowed); },
                 .stop = stop.token(),
                 .word = name});
 }

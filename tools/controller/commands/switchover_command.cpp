@@ -18,6 +18,7 @@ struct SwitchoverOptions {
   std::string at;
   decide::StatusLimits limits;
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
   bool end_transactions = false;
   bool allow_other_sorting = false;
 };
@@ -61,8 +62,10 @@ class Switchover {
       proposal.steps = plan::switchover_steps(cluster, evidence.seen, *from, *to);
     leader_ = evidence.leader;
     if (leader_ != nullptr) rehearse_from(access_, *leader_, stop_.token(), proposal);
-    ask_what_stays(access_, evidence, {.allow_slot_loss = options_.allow_slot_loss}, stop_.token(),
-                   proposal);
+    ask_what_stays(access_, evidence,
+                   {.allow_slot_loss = options_.allow_slot_loss,
+                    .allow_unlogged_loss = options_.allow_unlogged_loss},
+                   stop_.token(), proposal);
     change_.proposal = std::move(proposal);
   }
 
@@ -126,6 +129,7 @@ void add_switchover(CLI::App& app, Action& action) {
   const auto options = std::make_shared<SwitchoverOptions>();
   add_change_options(*command, options->change);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   add_end_transactions_option(*command, options->end_transactions);
   add_other_sorting_option(*command, options->allow_other_sorting);
   command->add_option("--to", options->to, "Node to become primary (default: the best candidate)");

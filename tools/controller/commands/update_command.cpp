@@ -25,6 +25,7 @@ struct UpdateOptions {
   std::filesystem::path package;
   std::filesystem::path playbook;
   bool allow_slot_loss = false;
+  bool allow_unlogged_loss = false;
   bool end_transactions = false;
   bool of_system = false;
 };
@@ -35,6 +36,7 @@ void add_variables(const UpdateOptions& options, std::vector<std::string>& words
     words.insert(words.end(),
                  {"-e", "pgmahout_package=" + std::filesystem::absolute(options.package).string()});
   if (options.allow_slot_loss) words.insert(words.end(), {"-e", "allow_slot_loss=true"});
+  if (options.allow_unlogged_loss) words.insert(words.end(), {"-e", "allow_unlogged_loss=true"});
   if (options.end_transactions) words.insert(words.end(), {"-e", "end_transactions=true"});
   if (options.of_system) words.insert(words.end(), {"-e", "with_system=true"});
 }
@@ -49,14 +51,19 @@ class UpdateCommand {
     const auto package_reports = ask_all_packages();
     const auto reports = access_.poll(stop_.token());
     if (stop_.token().stop_requested()) return model::ExitCode::interrupted;
-    Change change{.proposal = decide::propose_update(
-                      {access_.cluster(), reports, package_reports, own, options_.of_system}),
+    const bool keeps_primary =
+        !options_.allow_unlogged_loss &&
+        has_unlogged_rows(access_, decide::gather(access_.cluster(), reports), stop_.token());
+    Change change{.proposal = decide::propose_update({access_.cluster(), reports, package_reports,
+                                                      own, options_.of_system, keeps_primary}),
                   .question = "Update these nodes, one at a time?",
                   .make = [&] { return make(); },
                   .stop = stop_.token()};
     if (change.proposal.update && !change.proposal.update->gives_place.empty())
       ask_what_stays(access_, decide::gather(access_.cluster(), reports),
-                     {.allow_slot_loss = options_.allow_slot_loss}, stop_.token(), change.proposal);
+                     {.allow_slot_loss = options_.allow_slot_loss,
+                      .allow_unlogged_loss = options_.allow_unlogged_loss},
+                     stop_.token(), change.proposal);
     return confirm_and_apply(options_.change, change);
   }
 
@@ -108,6 +115,7 @@ void add_update(CLI::App& app, Action& action) {
   const auto options = std::make_shared<UpdateOptions>();
   add_change_options(*command, options->change);
   add_slot_loss_option(*command, options->allow_slot_loss);
+  add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   add_end_transactions_option(*command, options->end_transactions);
   command->add_flag("--check", options->change.dry_run, "The same as --dry-run");
   command->add_option("--package", options->package,

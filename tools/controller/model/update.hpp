@@ -73,8 +73,9 @@ struct NodeUpdate {
 /// New packages for a cluster: the nodes in their order, the primary last.
 struct Update {
   std::vector<NodeUpdate> nodes;
-  std::string gives_place;  ///< the primary, if its PostgreSQL must restart; else empty
-  std::string arbiter;      ///< see StackTraits::arbiter_program
+  std::string gives_place;     ///< the primary, if its PostgreSQL must restart; else empty
+  bool keeps_primary = false;  ///< it restarts or reboots in place instead
+  std::string arbiter;         ///< see StackTraits::arbiter_program
 };
 
 }  // namespace pgmahout::model

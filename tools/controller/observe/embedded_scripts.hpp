@@ -16,4 +16,7 @@ namespace pgmahout::scripts {
 [[nodiscard]] std::string_view only_as_root();
 [[nodiscard]] std::string_view settle_cloud_init();
 
+/// Makes a node the only member of etcd.
+[[nodiscard]] std::string_view revive_etcd();
+
 }  // namespace pgmahout::scripts

@@ -82,7 +82,10 @@ void take_line(const json& line, const std::string& node, model::NodeHistory& hi
   else if (is_promotion(line))
     history.promotions.push_back({place(line, node), text(line, "node")});
   else if (line.contains("began"))
-    history.planned.push_back({place(line, node), timeline(line, "began"), text(line, "asked_by")});
+    history.planned.push_back({place(line, node), timeline(line, "began"), text(line, "asked_by"),
+                               optional_number<std::int64_t>(line, "gap_ms")});
+  else if (model::field<std::string>(line, "operation", "") == "switchover")
+    history.planned.push_back({.place = place(line, node)});
   else if (line.contains("lost_slots"))
     history.lost_slots.push_back({place(line, node), timeline(line, "timeline"),
                                   line.at("lost_slots").get<std::vector<std::string>>()});

@@ -98,7 +98,9 @@ ordered_json update_json(const model::Update& update) {
                      {"packages", packages},
                      {"restarts", restarts_of(update, node)}});
   }
-  return {{"nodes", nodes}, {"gives_place", or_null(update.gives_place)}};
+  return {{"nodes", nodes},
+          {"gives_place", or_null(update.gives_place)},
+          {"keeps_primary", update.keeps_primary}};
 }
 
 ordered_json result_of(const std::optional<model::ChangeResult>& result) {

@@ -32,7 +32,7 @@ model::Result<CloneDecision> about_stopped(const CloneFacts& facts, const CloneR
     return CloneDecision{CloneAction::copy, "replace the stopped data directory, as asked"};
   if (!facts.standby_signal)
     return refuse("a data directory of this cluster lies here that is not a standby's",
-                  "it may be a former primary with data of its own; to throw it away and copy "
+                  "it may be a former primary with data of its own; to set it aside and copy "
                   "afresh: --replace");
   if (request.start)
     return CloneDecision{CloneAction::start, "a stopped standby lies here; start it"};

@@ -128,6 +128,14 @@ bool too_few_standbys(int answered, int others, const model::Replication& replic
          answered + replication.confirmations <= others;
 }
 
+std::string committed_alone(const model::Observation& seen) {
+  for (const auto& node : seen.nodes)
+    if (node.is_confirmer() && node.server->knows_of_alone)
+      return "the old primary may have committed without a standby, as " + node.name +
+             " has recorded";
+  return "";
+}
+
 bool is_powerless(int frozen, int others, const model::Replication& replication) {
   return replication.is_strict() && replication.standbys_lost == model::StandbysLost::block &&
          others - frozen < replication.confirmations;

@@ -94,4 +94,7 @@ struct HeardElsewhere {
                                                 const model::Observation& seen,
                                                 const model::Replication& replication);
 
+/// Why counting standbys proves nothing, or empty.
+[[nodiscard]] std::string committed_alone(const model::Observation& seen);
+
 }  // namespace pgmahout::decide

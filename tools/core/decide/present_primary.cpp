@@ -46,6 +46,16 @@ std::string silent_nodes_with_reasons(const model::Observation& observation) {
 
 }  // namespace
 
+const NodeState* survivor_in(const model::Observation& observation) {
+  for (const auto& node : observation.nodes)
+    if (node.accepts_writes() && node.server->is_survivor &&
+        std::ranges::none_of(observation.nodes, [&](const NodeState& other) {
+          return other.server && other.server->timeline > node.server->timeline;
+        }))
+      return &node;
+  return nullptr;
+}
+
 bool keeps_its_standbys(const NodeState& primary, const model::Observation& observation,
                         const model::Replication& replication) {
   return primary.accepts_writes() &&
@@ -87,6 +97,7 @@ bool is_left_behind(const NodeState& node, const model::Observation& observation
 
 bool is_present_primary(const NodeState& node, const model::Observation& observation,
                         const model::Replication& replication) {
+  if (const auto* survivor = survivor_in(observation)) return survivor->id == node.id;
   if (!node.accepts_writes() || !node.may_lead) return false;
   const auto keeps = [&](const NodeState& primary) {
     return keeps_its_standbys(primary, observation, replication);

@@ -81,4 +81,8 @@ struct ServerSketch {
 /// speak against a writer.
 [[nodiscard]] model::Observation observation_of(const std::vector<ServerSketch>& servers);
 
+/// The primary that a person has chosen over nodes that were lost, whatever those say when they
+/// return; or null.
+[[nodiscard]] const model::NodeState* survivor_in(const model::Observation& observation);
+
 }  // namespace pgmahout::decide

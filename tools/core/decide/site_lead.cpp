@@ -53,6 +53,12 @@ bool is_superseded(const model::NodeWal& own, const model::SiteServer& other) {
          takeover_of(other) > last_takeover(own.history);
 }
 
+const model::SiteServer* may_lead_unseen(std::span<const model::SiteServer> others) {
+  const auto found = std::ranges::find_if(others, &model::SiteServer::refuses_us);
+  const bool follows = std::ranges::any_of(others, &model::SiteServer::is_follower);
+  return found == others.end() || follows ? nullptr : &*found;
+}
+
 bool is_replaced(const model::SiteServer& other, const model::NodeWal& own) {
   return other.reach->cluster == own.cluster && takeover_of(other) < last_takeover(own.history);
 }
@@ -88,6 +94,20 @@ model::SiteRecord having_seen(model::SiteRecord record, const model::SiteServer&
 bool may_join(const model::SiteRecord& record, const model::SiteServer& peer) {
   return peer.writes && !record.is_down && !record.is_leaving &&
          takeover_of(peer) > record.takeover;
+}
+
+bool stays_promotable(const model::NodeWal& own, const model::SiteServer& primary,
+                      std::span<const model::SiteServer> peers, std::size_t before) {
+  const auto follows = [&](const model::NodeWal& wal) {
+    return lineage_of(wal.position(), wal.history, primary.reach->history) ==
+           model::Lineage::ancestor;
+  };
+  const auto runs = [](const model::SiteServer& peer) { return peer.reach.has_value(); };
+  const auto is_whole = [&](const model::SiteServer& peer) {
+    return runs(peer) && peer.sender == primary.address && follows(*peer.reach);
+  };
+  return own.cluster == primary.reach->cluster && !follows(own) &&
+         std::ranges::none_of(peers, is_whole) && std::ranges::none_of(peers.subspan(before), runs);
 }
 
 // An order may arrive long after its command was killed, when the other site leads again.

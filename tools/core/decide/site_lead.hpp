@@ -23,7 +23,12 @@ namespace pgmahout::decide {
 /// Whether the other site has taken over from the site whose node has that WAL.
 [[nodiscard]] bool is_superseded(const model::NodeWal& own, const model::SiteServer& other);
 
-/// The reverse: this node's WAL has a takeover that the other site's server lacks.
+/// A server of the other site that runs and refuses our login, or null. It may be a primary that
+/// has taken over, unless another one there shows that it follows.
+[[nodiscard]] const model::SiteServer* may_lead_unseen(std::span<const model::SiteServer> others);
+
+/// The reverse of is_superseded(): this node's WAL has a takeover that the other site's server
+/// lacks.
 [[nodiscard]] bool is_replaced(const model::SiteServer& other, const model::NodeWal& own);
 
 /// The record of a node that a change of site has stopped. `before` is none if its site has led.
@@ -42,6 +47,12 @@ namespace pgmahout::decide {
 
 /// Whether a node with that record becomes a standby of that server of its own site.
 [[nodiscard]] bool may_join(const model::SiteRecord& record, const model::SiteServer& peer);
+
+/// Whether a follower with that WAL must not begin its rewind yet, because its site could not be
+/// promoted meanwhile. `peers` are the site's other servers that may lead, by id; the first
+/// `before` of them have a lower id. The last one that runs waits until another streams again.
+[[nodiscard]] bool stays_promotable(const model::NodeWal& own, const model::SiteServer& primary,
+                                    std::span<const model::SiteServer> peers, std::size_t before);
 
 /// The order to a stopped node to become the primary of its site.
 struct Takeover {

@@ -53,8 +53,9 @@ struct NotedPromotion {
 /// A change of primary that a user asked for.
 struct PlannedChange {
   JournalPlace place;
-  Timeline timeline;     ///< that it began
-  std::string asked_by;  ///< "user@host"; empty: unknown
+  Timeline timeline;                   ///< that it began; 0: this is the record of its start
+  std::string asked_by;                ///< "user@host"; empty: unknown
+  std::optional<std::int64_t> gap_ms;  ///< from before clients were held back
   bool operator==(const PlannedChange&) const = default;
 };
 

@@ -64,6 +64,9 @@ std::vector<ExtensionPackage> extension_packages(const Cluster& cluster, const N
 Parameters with_extensions(Parameters settings, const std::vector<Extension>& extensions) {
   for (const auto& [name, database] : extensions) {
     if (!needs_preloading(name)) continue;
+    // It would store the passwords of CREATE ROLE.
+    if (name == "pg_stat_statements")
+      settings.try_emplace(spelling_in(settings, "pg_stat_statements.track_utility"), "off");
     auto& libraries = settings[spelling_in(settings, "shared_preload_libraries")];
     if (libraries.contains(name)) continue;
     libraries += (libraries.empty() ? "" : ",") + name;

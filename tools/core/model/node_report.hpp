@@ -156,6 +156,9 @@ inline constexpr const char* kSortingTrouble =
 inline constexpr const char* kIndexesTrouble =
     "indexes";  ///< a primary's differs from its indexes'
 inline constexpr const char* kRebootTrouble = "reboot";
+inline constexpr const char* kAloneTrouble = "alone";  ///< names that primary
+inline constexpr const char* kSurvivorTrouble = "survivor";
+inline constexpr const char* kCommitGuardTrouble = "commit-guard";
 
 /// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {

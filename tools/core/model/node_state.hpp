@@ -57,6 +57,10 @@ struct ServerState {
   bool hides_its_end = false;
   /// Its libraries may sort text differently from the primary's. Only a person may promote it.
   bool sorts_otherwise = false;
+  /// Its node has the record that a primary may have commits which no standby has.
+  bool knows_of_alone = false;
+  /// A person has made it the primary without the other nodes, and no standby has caught up since.
+  bool is_survivor = false;
 
   /// Whether it would make a good primary, as far as its own node knows.
   [[nodiscard]] bool is_sound() const { return !is_shut_in && !is_damaged; }

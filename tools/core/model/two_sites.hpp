@@ -71,6 +71,9 @@ struct SiteServer {
   bool has_standbys = false;  ///< in its own site
   bool is_follower = false;
   std::string sender;  ///< the address from which it streams; empty: it does not
+  // Only for the node that has asked.
+  bool refuses_us = false;      ///< it runs, and does not let us ask
+  bool counts_anybody = false;  ///< its synchronous_standby_names has "*"
 };
 
 /// A node's answer to a step of a change of site.
@@ -80,6 +83,9 @@ struct SiteAnswer {
   bool runs = false;
   bool writes = false;
 };
+
+/// The topic of a node's trouble: the other site's servers run, and refuse its login.
+inline constexpr const char* kRefusedBySiteTrouble = "refused-by-site";
 
 /// What a node reports about the two sites.
 struct SiteNote {

@@ -82,7 +82,7 @@ bool is_primary_change(const nlohmann::json& line) {
   if (operation == "failover")
     return line.contains("certificate") || line.contains("refused") || is_promotion(line) ||
            line.contains("lost_slots");
-  if (operation == "switchover") return line.contains("began");
+  if (operation == "switchover") return line.contains("began") || line.contains("to");
   return operation == "rejoin" && line.contains("lost");
 }
 

@@ -125,6 +125,10 @@ void from_json(const nlohmann::json& answer, ServerAnswer& to) {
     to.node.server = answer["state"].get<model::ServerState>();
   else
     to.node.server = first_fields_of(answer);
+  if (auto& server = to.node.server) {
+    server->knows_of_alone = exact_field_if_any<bool>(answer, "knows_of_alone");
+    server->is_survivor = exact_field_if_any<bool>(answer, "is_survivor");
+  }
 }
 
 struct ReportAnswer {
@@ -152,6 +156,8 @@ nlohmann::json server_to_json(const model::ServerState& state) {
           {"receiving", state.receiving},
           {"sender_host", state.sender_host},
           {"sender_port", state.sender_port},
+          {"knows_of_alone", state.knows_of_alone},
+          {"is_survivor", state.is_survivor},
           {"state", state}};
 }
 

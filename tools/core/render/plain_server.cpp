@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "model/commit_guard_names.hpp"
 #include "model/lower_case.hpp"
 #include "render/pg_hba.hpp"
 #include "render/quote.hpp"
@@ -25,6 +26,12 @@ model::Result<std::string> plain_parameters(const Subject& subject, const Render
     if (std::ranges::contains(kOfTheCluster, name) && !given.contains(name) &&
         !(archives && name == "archive_mode"))
       continue;
+    if (name.starts_with("pgmahout.")) continue;
+    // The commit guard is the last of the list, and goes with the package.
+    if (value.ends_with(model::commit_guard::kLibrary)) {
+      if (!value.contains(',')) continue;
+      value.erase(value.rfind(','));
+    }
     if (value.starts_with(subject.layout.tls))
       value.replace(0, subject.layout.tls.size(), "/etc/ssl/postgresql");
     const auto quoted = quote_postgresql(value);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "model/commit_guard_names.hpp"
 #include "model/logical_slots.hpp"
 #include "model/lower_case.hpp"
 #include "model/private_value.hpp"
@@ -198,6 +199,21 @@ model::Parameters with_slot_extension(const Subject& subject, model::Parameters 
   return settings;
 }
 
+// Beside the user's own libraries too.
+model::Parameters with_commit_guard(const Subject& subject, model::Parameters settings) {
+  namespace names = model::commit_guard;
+  settings = model::with_lower_case_names(settings);
+  auto& libraries = settings["shared_preload_libraries"];
+  if (const auto ours = subject.layout.libexec + names::kLibrary; !libraries.contains(ours))
+    libraries += (libraries.empty() ? "" : ", ") + ours;
+  settings[names::kDataDirectory] = subject.cluster.postgresql.data_directory;
+  settings[names::kStateDirectory] = subject.layout.state;
+  if (subject.cluster.replication.is_strict()) settings[names::kIsStrict] = "on";
+  auto& nodes = settings[names::kNodes] = "";
+  for (const auto& node : subject.cluster.nodes) nodes += "/" + node.name + "=" + node.address;
+  return settings;
+}
+
 // pgBackRest backs up a server only if archive_command contains its name.
 std::string archive_command(const Subject& subject) {
   const std::string command = archive_script(subject.layout) + " %p %f || exit 1";
@@ -250,18 +266,24 @@ bool holds_secret(const model::Parameters& settings) {
 
 }  // namespace
 
+bool is_clusters_parameter(const std::string& name) {
+  return std::ranges::contains(kPostgresqlOwned, name, &OwnedParameter::name) ||
+         name.starts_with("archive_") || name.starts_with("ssl") || name == "restore_command";
+}
+
 Files postgresql_conf(const Subject& subject) {
   const auto& postgresql = subject.cluster.postgresql;
-  auto sections =
-      with_settings({files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
-                     replication(subject), outside_replicas(subject), delay(subject),
-                     logical_slots(subject), archive(subject), logging()},
-                    with_slot_extension(subject, with_safe_restore_command(postgresql.settings)),
-                    {.table = postgresql_parameters(),
-                     .version = postgresql.version,
-                     .owned = kPostgresqlOwned,
-                     .settings_key = "pgmahout_postgresql_settings",
-                     .dotted_names = true});
+  auto sections = with_settings(
+      {files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
+       replication(subject), outside_replicas(subject), delay(subject), logical_slots(subject),
+       archive(subject), logging()},
+      with_commit_guard(
+          subject, with_slot_extension(subject, with_safe_restore_command(postgresql.settings))),
+      {.table = postgresql_parameters(),
+       .version = postgresql.version,
+       .owned = kPostgresqlOwned,
+       .settings_key = "pgmahout_postgresql_settings",
+       .dotted_names = true});
   if (!sections) return std::unexpected(sections.error());
   auto content = fill_sections("postgresql.conf", *sections, quote_postgresql);
   if (!content) return std::unexpected(content.error());

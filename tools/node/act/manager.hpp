@@ -37,6 +37,9 @@ struct Manager {
   Done (*detach)(const Context&, const model::Node&);
   /// Pauses or resumes the manager itself, in addition to the node's own pause record.
   Done (*set_paused)(const Context&, bool);
+  /// Makes the commits of this primary wait for standbys, or stop waiting until some have caught
+  /// up.
+  Done (*wait_for_standbys)(const Context&, bool);
   /// Called before a restore promotes older data, while the manager is paused and all servers are
   /// down.
   Done (*forget_leaders)(const Context&);

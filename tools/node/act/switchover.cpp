@@ -171,10 +171,13 @@ model::Result<const model::Node*> switch_over(const Context& context, const mode
   if (const auto ready = may_begin(context, from); !ready) return std::unexpected(ready.error());
   Journal journal(context, "switchover");
   journal.note({{"from", from.name}, {"to", to == nullptr ? "" : to->name}});
+  const auto held = context.deadline.clock().now();
   const auto primary = switchover.replace(to, wishes.end_transactions);
   if (!primary) return primary;
   if (const auto state = ask_server(context, **primary, kSwitchoverQueryTimeout))
-    journal.note({{"began", state->timeline.number}, {"asked_by", wishes.asked_by}});
+    journal.note({{"began", state->timeline.number},
+                  {"asked_by", wishes.asked_by},
+                  {"gap_ms", context.deadline.clock().since(held).count()}});
   if (auto done = switchover.wait_until_all_stream(**primary); !done)
     return std::unexpected(done.error());
   return primary;

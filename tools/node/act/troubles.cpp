@@ -36,6 +36,8 @@ std::vector<const char*> watched_topics(const Context& context) {
       std::pair{model::kSortingTrouble, has_server},
       std::pair{model::kIndexesTrouble, has_server},
       std::pair{model::kStuckTrouble, has_server},
+      std::pair{model::kCommitGuardTrouble, has_server},
+      std::pair{model::kRefusedBySiteTrouble, cluster.other_site.may_follow_us()},
       std::pair{model::kRoomTrouble, has_server},
       std::pair{model::kSmallPagesTrouble, has_server},
       std::pair{model::kEntranceTrouble, model::guards_move_entrance(cluster)},

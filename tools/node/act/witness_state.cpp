@@ -4,6 +4,7 @@
 
 #include "model/parse.hpp"
 #include "node/act/fence.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/act/troubles.hpp"
 #include "node/decide/witness_decision.hpp"
 
@@ -93,6 +94,7 @@ model::Result<model::ServerState> own_state(const Context& context) {
                            .history = stock.history,
                            .frozen = record.is_frozen(),
                            .receiving = receiving};
+  state.knows_of_alone = read_alone(context).has_value();
   add_primary(context, record, state);
   return state;
 }

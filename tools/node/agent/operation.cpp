@@ -16,6 +16,7 @@ namespace pgmahout::agent {
 
 namespace {
 
+constexpr std::array<std::string_view, 2> kAloneFields{"node", "since"};
 constexpr std::array<std::string_view, 1> kAttachFields{"node"};
 constexpr std::array<std::string_view, 2> kBackupFields{"kind", "primary"};
 constexpr std::array<std::string_view, 1> kMarkFields{"name"};
@@ -69,7 +70,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 68> kOperations{{
+constexpr std::array<Operation, 72> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -84,6 +85,7 @@ constexpr std::array<Operation, 68> kOperations{{
     {"failover", Caller::node, kFailoverFields, kFailoverTime, failover},
     {"fence", Caller::node, kFenceFields, kFenceTime, fence},
     {"given-up", Caller::controller, kGivenUpFields, kBackupsTime, given_up},
+    {"go-alone", Caller::node, {}, kFailoverTime, go_alone},
     {"history", Caller::node, {}, kHistoryTime, history},
     {"hold", Caller::node, kHoldFields, kHoldTime, hold},
     {"inspect", Caller::controller, kInspectFields, kInspectTime, inspect},
@@ -94,6 +96,7 @@ constexpr std::array<Operation, 68> kOperations{{
     {"mark", Caller::node, kMarkFields, kProbeTime, mark},
     {"marks", Caller::node, {}, kProbeTime, marks},
     {MoveRequest::kOperation, Caller::controller, kFieldNames<MoveRequest>, kMoveTime, move_step},
+    {"note-alone", Caller::node, kAloneFields, kProbeTime, note_alone},
     {"note-mark", Caller::controller, kNoteMarkFields, kProbeTime, note_mark},
     {"observe", Caller::node, {}, kObserveTime, observe_node},
     {"pause", Caller::node, kPauseFields, kProbeTime, pause},
@@ -131,6 +134,8 @@ constexpr std::array<Operation, 68> kOperations{{
     {"start", Caller::node, {}, kServiceTime, start},
     {"status", Caller::node, {}, kObserveTime, status},
     {"stop", Caller::node, {}, kServiceTime, stop},
+    {"survivor-lead", Caller::controller, {}, kLeadTime, survivor_lead},
+    {"survivor-stop", Caller::controller, {}, kServiceTime, survivor_stop},
     {"switchover", Caller::node, kSwitchoverFields, kSwitchoverTime, switchover},
     {"timeline", Caller::node, {}, kObserveTime, timeline},
     {"unfence", Caller::node, kUnfenceFields, kFenceTime, unfence},

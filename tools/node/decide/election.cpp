@@ -116,6 +116,8 @@ model::LossVerdict judge_by_confirmations(const ElectionQuestion& question, int 
   if (replication.standbys_lost == model::StandbysLost::degrade)
     return {model::Loss::unknown,
             "a primary that lost its standbys goes on alone (standbys_lost is degrade)"};
+  if (auto doubt = committed_alone(question.frozen); !doubt.empty())
+    return {model::Loss::unknown, std::move(doubt)};
   const int others = question.frozen.confirmers_beside(question.lost_id);
   const std::string count = std::to_string(answered) + " of " + std::to_string(others) +
                             " standbys answered and each commit was acknowledged by " +

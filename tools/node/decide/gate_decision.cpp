@@ -43,6 +43,13 @@ class Gate {
   }
 
   [[nodiscard]] GateDecision decide() const {
+    if (const auto* survivor = survivor_in(peers_))
+      return {GateAction::fence, survivor->name + " has gone on without it"};
+    const auto is_newer = [&](const NodeState& peer) {
+      return peer.server && peer.server->timeline > self_.server->timeline;
+    };
+    if (question_.is_survivor && count(is_newer) == 0)
+      return {GateAction::open, "the other nodes were declared lost"};
     if (needs_word_of_witness())
       return {GateAction::wait,
               "the other server is fenced, and only the witness knows whether it has led"};

@@ -25,6 +25,7 @@ struct GateQuestion {
   /// The servers that have been starting for long, with the timeline of their data; 0: unknown.
   std::map<std::string, model::Timeline> still_starting;
   std::optional<model::Lsn> end;  ///< of its WAL; nothing: unknown
+  bool is_survivor = false;       ///< a person has declared the other nodes lost
 };
 
 enum class GateAction : std::uint8_t {

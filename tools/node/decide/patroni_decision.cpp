@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "decide/failover_decision.hpp"
 #include "node/decide/election.hpp"
 
 namespace pgmahout::decide {
@@ -139,7 +140,9 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
     proof = std::to_string(vouching) +
             " voters have left the old primary and have no more WAL than " + self.name + "; " +
             std::to_string(question.voters->needed) + " are needed";
-    if (stands_still && vouching >= question.voters->needed)
+    if (auto doubt = committed_alone(question.seen); !doubt.empty())
+      proof = std::move(doubt);
+    else if (stands_still && vouching >= question.voters->needed)
       return {Promotion::open, {model::Loss::none, proof}};
   }
   for (const auto& node : nodes)

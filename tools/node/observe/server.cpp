@@ -84,7 +84,9 @@ SELECT in_recovery,
               SELECT FROM pg_stat_activity WHERE backend_type = 'startup' AND wait_event
                      IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream', 'RecoveryWalAll'))
        END AS hides_its_end,
-       (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-sorting', true)).size > 0 AS sorts_otherwise
+       (pg_stat_file('/var/run/postgresql/.pgmahout-trouble-sorting', true)).size > 0 AS sorts_otherwise,
+       (pg_stat_file('/var/lib/pgmahout/alone.json', true)).size IS NOT NULL AS knows_of_alone,
+       pg_read_file('/var/lib/pgmahout/alone.json', 0, 1000, true) LIKE '%"survivor":true%' AS is_survivor
   FROM state)";
 
 // Also parses LSNs and similar values, and remembers the first malformed cell.
@@ -172,6 +174,8 @@ model::Result<model::ServerState> parse_server_state(const ports::Rows& rows) {
   state.is_damaged = row.flag();
   state.hides_its_end = row.flag();
   state.sorts_otherwise = row.flag();
+  state.knows_of_alone = row.flag();
+  state.is_survivor = row.flag();
   if (row.failure()) return std::unexpected(*row.failure());
   return state;
 }

@@ -7,11 +7,15 @@ namespace pgmahout::observe {
 
 namespace {
 
+// A standby cannot tell which of them have rows.
 constexpr const char* kUnloggedTables = R"(
   SELECT array_to_string(names[:10], ', ') ||
          CASE WHEN cardinality(names) > 10 THEN ' and ' || cardinality(names) - 10 || ' more' ELSE '' END
     FROM (SELECT array_agg(oid::regclass::text ORDER BY oid::regclass::text) AS names
-            FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r') AS found
+            FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r'
+             AND CASE WHEN relpersistence <> 'u' OR relkind <> 'r' OR pg_is_in_recovery() THEN true
+                      ELSE query_to_xml(format('SELECT FROM ONLY %s LIMIT 1', oid::regclass),
+                                        true, true, '')::text <> '' END) AS found
    WHERE names IS NOT NULL)";
 
 }  // namespace

@@ -7,7 +7,7 @@
 
 namespace pgmahout::observe {
 
-/// The unlogged tables of all databases, one line a database: "app: cache, sessions". A standby has
+/// The unlogged tables with rows, one line a database: "app: cache, sessions". A standby has
 /// none of their rows. A database that cannot be asked gets a line that says so.
 [[nodiscard]] model::Result<std::vector<std::string>> ask_unlogged(ports::Sql& sql,
                                                                    const ports::SqlTarget& server,

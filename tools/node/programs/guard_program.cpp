@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "health_port.hpp"
+#include "node/act/alone/alone_keeper.hpp"
 #include "node/act/entrance/entrance_keeper.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/guard/delay_marks.hpp"
@@ -90,7 +91,8 @@ model::Result<void> print_reason_to_reboot(const act::Context& context) {
 model::Result<void> heal_own_site(const act::Context& context) {
   const auto new_shell = [] { return std::make_unique<ports::MachineShell>(); };
   return run_with_others(context, [&] { return context.manager.heal(context, new_shell); },
-                         {act::keep_prerequisites, act::mark_time_for_delay, act::climb_ladders});
+                         {act::keep_prerequisites, act::mark_time_for_delay, act::climb_ladders,
+                          act::keep_alone_records});
 }
 
 model::Result<void> heal(const act::Context& context) {

@@ -217,3 +217,25 @@ TEST_CASE("the proof is corrected if the old primary returns with confirmed comm
   CHECK(change.loss == Loss::certain);
   CHECK(change.proof.starts_with("corrected: n1 came back with 2 commits"));
 }
+
+TEST_CASE("a change that was recorded twice stands there once, with the worse verdict") {
+  auto all = after_a_failover();
+  auto again = all.at("n3")->failovers.front();
+  again.place = {"n2", minute(7), "again"};
+  again.loss = Loss::unknown;
+  all.at("n2")->failovers = {again};
+  const auto history = merged(all);
+  REQUIRE(history.timelines.size() == 2);
+  CHECK(history.timelines.back().loss == Loss::unknown);
+  CHECK(history.remarks.empty());
+}
+
+TEST_CASE("the gap of a change includes the switchover that began it, or is absent") {
+  auto all = after_a_failover();
+  auto& planned = all.at("n1")->planned = {{.place = {"n1", minute(4), "ordered"}}};
+  CHECK_FALSE(merged(all).timelines.back().gap_ms);
+  planned.push_back({{"n1", minute(7), "ordered"}, {2}, "ann", 18700});
+  CHECK(merged(all).timelines.back().gap_ms == 18700);
+  all.at("n3")->failovers.front().gap_ms.reset();
+  CHECK_FALSE(merged(all).timelines.back().gap_ms);
+}

@@ -40,6 +40,10 @@ Precondition loss_is_excluded(const model::Replication& replication, const Evide
                               const model::Node* lost) {
   const char* unproven =
       "too few standbys answer: an unreachable one may have acknowledged commits that no other has";
+  if (const auto doubt = committed_alone(evidence.seen); replication.is_strict() && !doubt.empty())
+    return holds_unless("failover.proof", doubt, {},
+                        "bring the old primary back; or give its last commits up with "
+                        "--allow-data-loss");
   const int lost_id = lost == nullptr ? -1 : lost->id;
   return holds_unless("failover.proof",
                       too_few_standbys(evidence.seen, lost_id, replication) ? unproven : "");

@@ -23,6 +23,9 @@ void name_what_stays(const LeftBehindQuestion& question, model::Proposal& propos
                     question.unlogged.error().what);
   for (const auto& tables : question.unlogged.value_or(std::vector<std::string>{}))
     lines.push_back("the rows of the unlogged tables in " + tables);
+  if (evidence.primary != nullptr && !lines.empty())
+    proposal.preconditions.push_back(holds_unless(
+        "unlogged.arrive", question.allow_unlogged_loss ? "" : listed(lines) + " would be lost"));
   if (!question.is_orderly && !server->unconfirmed.empty())
     lines.push_back("the last commits of " + listed(server->unconfirmed) +
                     ", which wait for no standby");

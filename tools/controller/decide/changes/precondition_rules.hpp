@@ -83,6 +83,9 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
      "their subscribers would miss changes",
      "wait until pgmahout status says that they would survive, drop them, or give them up with "
      "--allow-slot-loss; pgmahout restart --in-place keeps them"},
+    {"unlogged.arrive", "no unlogged table has rows, or their loss is allowed",
+     "standbys do not have them",
+     "run ALTER TABLE NAME SET LOGGED, or give them up with --allow-unlogged-loss"},
     {"candidate.confirmed", "{node} replaces {other} as primary, as confirmed earlier",
      "the cluster may change while the command waits",
      "see pgmahout status, and repeat the switchover if you still need it"},
@@ -105,6 +108,13 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
      "them"},
     {"failover.majority", "this is not the smaller part of a split network",
      "the larger part may have a primary", "bring another host back"},
+
+    // go-alone.
+    {"alone.known", "enough other hosts can record that the primary commits alone",
+     "a failover must know that counting standbys proves nothing",
+     "bring another host back; if they are lost for good, add --survivor NODE"},
+    {"alone.last", "no node but {node} answers", "another node may have more commits",
+     "see pgmahout status; pgmahout failover --allow-data-loss chooses among several"},
 
     // fence, rejoin and clone.
     {"fence.standby", "{node} is not the primary", "clients could not write",

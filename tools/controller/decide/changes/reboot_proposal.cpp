@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "controller/decide/changes/left_behind.hpp"
 #include "controller/decide/changes/preconditions.hpp"
 #include "controller/decide/changes/switchover_proposal.hpp"
 #include "model/layout.hpp"
@@ -84,7 +85,11 @@ model::Proposal propose_reboot(const Evidence& evidence, const RebootRequest& re
   const auto order = reboot_order(evidence, request);
   if (order.empty() && proposal.allowed()) proposal.nothing_to_do = "no node waits for a reboot";
   for (const auto* node : order) {
-    if (node == evidence.primary) {
+    if (node == evidence.primary && request.keeps_primary) {
+      proposal.update->keeps_primary = true;
+      proposal.notes.emplace_back(kKeepsUnloggedRows);
+      proposal.steps.push_back("pause automatic failover until it is back: " + node->name);
+    } else if (node == evidence.primary) {
       const auto* successor = successor_in(evidence, order);
       proposal.preconditions.push_back(candidate_exists(successor));
       require_same_sorting(evidence, successor, proposal);

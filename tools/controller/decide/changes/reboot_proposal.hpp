@@ -11,6 +11,7 @@ namespace pgmahout::decide {
 struct RebootRequest {
   std::vector<std::string> names;  ///< empty: all nodes
   bool only_waiting = false;
+  bool keeps_primary = false;
 };
 
 [[nodiscard]] bool waits_for_reboot(const Evidence& evidence, const model::Node& node);

@@ -177,11 +177,17 @@ model::Proposal propose_site_promotion(const Evidence& site, const OtherServers&
   return proposal;
 }
 
+bool is_rebuilt(const Evidence& site, const OtherServers& others) {
+  const auto* other = other_primary(others);
+  return other != nullptr && site.primary != nullptr && site.server(*site.primary) != nullptr &&
+         other->reach->cluster != reach_of_primary(site).cluster;
+}
+
 // The primary comes first, so that no commit is left waiting for standbys that have stopped.
 std::vector<const model::Node*> nodes_to_follow(const Evidence& site, const FollowWish& wish) {
   std::vector<const model::Node*> nodes;
   // A major upgrade begins a new history, in which a second site that leads has never taken over.
-  const bool is_new = is_new_follower(site) && wish.is_empty != false;
+  const bool is_new = (is_new_follower(site) || wish.is_rebuilt) && wish.is_empty != false;
   if (wish.only_if_new && !site_follows(site) && !is_new) return nodes;
   for (const auto& node : site.cluster.nodes) {
     const auto* report = site.report(node);

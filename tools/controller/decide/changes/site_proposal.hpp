@@ -19,6 +19,7 @@ using OtherServers = model::Result<std::vector<model::SiteServer>>;
 
 struct FollowWish {
   std::optional<bool> is_empty;  ///< this site's primary has no tables; empty: not known
+  bool is_rebuilt = false;
   bool may_lose = false;
   bool only_if_new = false;
 
@@ -32,5 +33,8 @@ struct FollowWish {
 
 [[nodiscard]] model::Proposal propose_following(const Evidence& site, const OtherServers& others,
                                                 const FollowWish& wish);
+
+/// Whether the other site writes, and this one has a primary with data of its own making.
+[[nodiscard]] bool is_rebuilt(const Evidence& site, const OtherServers& others);
 
 }  // namespace pgmahout::decide

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "controller/decide/changes/left_behind.hpp"
 #include "controller/decide/changes/preconditions.hpp"
 #include "controller/decide/changes/reboot_proposal.hpp"
 #include "controller/decide/changes/switchover_proposal.hpp"
@@ -135,6 +136,8 @@ model::Update update_plan(const UpdateSituation& situation) {
   if (!plan.nodes.empty() && plan.nodes.back().node == primary->name &&
       (plan.nodes.back().postgresql || situation.request.of_system))
     plan.gives_place = primary->name;
+  plan.keeps_primary = situation.request.keeps_primary && !plan.gives_place.empty();
+  if (plan.keeps_primary) plan.gives_place.clear();
   return plan;
 }
 
@@ -373,6 +376,7 @@ model::Proposal propose_update(const UpdateRequest& request) {
   for (auto& condition : cluster_conditions(situation)) proposal.preconditions.push_back(condition);
   if (!plan.gives_place.empty())
     require_same_sorting(situation.evidence, best_candidate(situation.evidence), proposal);
+  if (plan.keeps_primary) proposal.notes.emplace_back(kKeepsUnloggedRows);
   proposal.steps = update_steps(situation, plan);
   return proposal;
 }

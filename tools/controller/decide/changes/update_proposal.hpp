@@ -14,6 +14,7 @@ struct UpdateRequest {
   const model::PackageReports& package_reports;
   model::NodePackage own;  ///< what pgmahout becomes on the nodes
   bool of_system = false;  ///< all packages, and a reboot where one is needed
+  bool keeps_primary = false;
 };
 
 /// Lists the packages and checks the preconditions. The order is: nodes with an interrupted update,

@@ -109,6 +109,12 @@ class Merge {
   // A failover gets its own entry if its history file is gone or other evidence contradicts it.
   void take(const RecordedFailover& failover) {
     auto* change = begun_by(failover);
+    // A node that is interrupted after its promotion may write the record once more.
+    if (change != nullptr && change->loss && failover.parent && change->to == failover.to) {
+      if (failover.loss != model::Loss::none && change->loss == model::Loss::none)
+        std::tie(change->loss, change->proof) = std::tie(failover.loss, failover.proof);
+      return;
+    }
     if (change == nullptr || change->loss) {
       const bool contradicted = failover.timeline && knows(*failover.timeline);
       if (contradicted) remark_on(failover);
@@ -241,13 +247,27 @@ class Merge {
 
   // A switchover runs a failover, which wrote the record.
   void take_planned_changes() {
-    for (const auto& planned : lines_of(histories_, &model::NodeHistory::planned))
+    const auto all = lines_of(histories_, &model::NodeHistory::planned);
+    for (const auto& planned : all)
       for (auto& each : timelines()) {
         if (each.timeline != planned.timeline || each.abandoned) continue;
+        if (each.gap_ms) each.gap_ms = std::max(each.gap_ms, planned.gap_ms);
         each.origin = TimelineOrigin::switchover;
         each.asked_by = planned.asked_by;
         each.why = (planned.asked_by.empty() ? "a user" : planned.asked_by) + " asked for it";
       }
+    for (const auto& start : all)
+      if (std::ranges::count(all, start.place.operation_id,
+                             [](const auto& line) { return line.place.operation_id; }) == 1 &&
+          start.timeline.number == 0)
+        forget_gap_after(start.place.at);
+  }
+
+  // A switchover that did not end may have stopped the primary long before that change began.
+  void forget_gap_after(const std::string& time) {
+    const auto next = std::ranges::find_if(
+        timelines(), [&](const TimelineChange& each) { return each.began_at >= time; });
+    if (next != timelines().end()) next->gap_ms.reset();
   }
 
   void take_lost_slots() {
@@ -261,7 +281,7 @@ class Merge {
     if (wal.acknowledged == 0) return;
     change.loss = model::Loss::certain;
     change.proof = fmt::format(
-        "corrected: {} came back with {} commits that standbys had acknowledged, and that {} lacks",
+        "corrected: {} came back with {} commits that clients may have seen, and that {} lacks",
         wal.place.node, wal.acknowledged, change.to.empty() ? "its successor" : change.to);
   }
 

@@ -17,6 +17,8 @@ model::NodeState with_report(model::NodeState state,
     state.silence = report->server.error();
   else
     state.server = report->server->state;
+  if (state.server) state.server->knows_of_alone = report->trouble(model::kAloneTrouble) != nullptr;
+  if (state.server) state.server->is_survivor = report->trouble(model::kSurvivorTrouble) != nullptr;
   return state;
 }
 

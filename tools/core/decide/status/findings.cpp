@@ -10,6 +10,7 @@
 #include "decide/backup/holes.hpp"
 #include "decide/status/finding_list.hpp"
 #include "decide/status/site_status.hpp"
+#include "model/commit_guard_names.hpp"
 #include "model/entrance.hpp"
 #include "model/layout.hpp"
 #include "model/logical_slots.hpp"
@@ -206,6 +207,8 @@ void add_system(const model::Node& node, const model::NodeReport& report, Findin
     findings.add("sorting.differs", node.name, "it may sort text differently: " + sorting->what);
   if (const auto* indexes = report.trouble(model::kIndexesTrouble))
     findings.add("sorting.changed", node.name, "its indexes may be out of order: " + indexes->what);
+  if (const auto* guard = report.trouble(model::kCommitGuardTrouble))
+    findings.add("commits.unguarded", node.name, guard->what);
   if (const auto* reboot = report.trouble(model::kRebootTrouble))
     findings.add("node.reboot", node.name, "it waits for a reboot: " + reboot->what);
 }
@@ -299,6 +302,10 @@ void add_confirmations(const Evidence& evidence, const model::ServerReport& prim
     findings.add("commits.unconfirmed", "",
                  "a failover may lose the last commits of " + listed(primary.unconfirmed) +
                      ": they wait for no standby");
+  for (const auto& row : primary.standbys)
+    if (row.name.starts_with(model::commit_guard::kStrangersPrefix))
+      findings.add("replication.stranger", evidence.primary->name,
+                   "a receiver of its WAL has a node's name, and is not that node: " + row.name);
   const auto confirming = std::ranges::count_if(primary.standbys, confirms_commits);
   if (primary.synchronous_names.empty())
     findings.add("synchronous.off", evidence.primary->name,

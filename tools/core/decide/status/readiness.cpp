@@ -73,6 +73,9 @@ std::string no_failover(const Evidence& evidence, const std::vector<Finding>& fi
           first_cause(findings, [](const Finding& each) { return each.id == "logins.broken"; });
       !cause.empty())
     return cause;
+  if (evidence.cluster.replication.is_strict() &&
+      evidence.report(*evidence.primary)->trouble(model::kAloneTrouble) != nullptr)
+    return evidence.primary->name + " may have commits that no standby has";
   std::vector<std::string> obstacles;
   std::string no_way = "there is no standby";
   bool has_candidate = false;

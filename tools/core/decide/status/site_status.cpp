@@ -87,6 +87,9 @@ void find_between_sites(const Evidence& evidence, Findings& findings) {
     find_as_follower(evidence, *status, findings);
   else if (!status->writer.empty())
     findings.add("site.two_writers", "", status->writer + " of the other site accepts writes too");
+  else if (const auto* refused =
+               evidence.report(*evidence.primary)->trouble(model::kRefusedBySiteTrouble))
+    findings.add("site.two_writers", "", refused->what);
   else if (!status->is_streaming)
     findings.add("site.not_following", "",
                  with_obstacle("no node of the other site streams from here",

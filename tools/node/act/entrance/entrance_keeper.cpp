@@ -6,6 +6,7 @@
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/entrance/pooler_hold.hpp"
 #include "node/act/poll_until_stopped.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/act/troubles.hpp"
 
 namespace pgmahout::act {
@@ -29,6 +30,12 @@ constexpr ports::Duration kFailureShown{90000};
 
 bool has_holder(std::span<const Door> heard) {
   return std::ranges::any_of(heard, [](const Door& door) { return door.hold != Hold::none; });
+}
+
+// A survivor waits for no node that it does not hear.
+std::size_t voters(const Context& context, std::span<const Door> heard) {
+  const auto nodes = context.cluster.nodes.size();
+  return 2 * (heard.size() + 1) <= nodes && is_survivor(context) ? heard.size() + 1 : nodes;
 }
 
 struct DoorAsker {
@@ -55,7 +62,7 @@ EntranceKeeper::EntranceKeeper(const Context& context, Doors& doors, ports::Echo
 void EntranceKeeper::poll() {
   const auto heard = doors_.heard_since(now() - kDoorSilence);
   refresh(heard);
-  const decide::EntranceQuestion question{own_, heard, context_.cluster.nodes.size()};
+  const decide::EntranceQuestion question{own_, heard, voters(context_, heard)};
   const auto decision = decide::decide_entrance(question);
   const bool acts = is_due(decision) && retry_.is_due(now());
   if (decision.step != EntranceStep::take) unguarded_.restart();
@@ -100,7 +107,7 @@ bool EntranceKeeper::is_free(Heard heard) {
   if (!answers) {
     const auto now_heard = doors_.heard_since(now() - kDoorSilence);
     return !context_.deadline.stopped() &&
-           decide::decide_entrance({own_, now_heard, cluster.nodes.size()}).step ==
+           decide::decide_entrance({own_, now_heard, voters(context_, now_heard)}).step ==
                EntranceStep::take;
   }
   context_.deadline.sleep(kUnguardedInterval);

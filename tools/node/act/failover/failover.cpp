@@ -398,7 +398,9 @@ void FailoverRun::write_record(const decide::Election& election) const {
   made.ended = context_.deadline.clock().now();
   context_.log.info("node={} is primary now; lost: {} ({})", made.to,
                     model::name_of(made.verdict.loss), made.verdict.reason);
-  journal_.note(to_json(made));
+  auto line = to_json(made);
+  close_gap(context_, node(winner_), line, context_.deadline.clock().uptime());
+  journal_.note(line);
 }
 
 // How each step of a failover's plans is done.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "decide/status/evidence.hpp"
+#include "model/json.hpp"
 #include "model/names.hpp"
 #include "node/observe/unconfirmed.hpp"
 
@@ -35,9 +36,33 @@ nlohmann::json to_json(const FailoverRecord& record) {
   if (record.history) add_history(*record.history, json);
   if (record.heard) {
     json["heard_ms_ago"] = milliseconds(*record.heard, record.began);
-    json["gap_ms"] = milliseconds(*record.heard, record.ended);
+    json["gap_ms"] = milliseconds(std::min(*record.heard, record.began), record.ended);
   }
   return json;
+}
+
+void close_gap(const Context& context, const model::Node& primary, nlohmann::json& record,
+               ports::Duration counted_until) {
+  constexpr ports::Duration kFirstStandbyWait{2000};
+  constexpr ports::Duration kFirstStandbyPoll{20};
+  constexpr const char* kCanCommit =
+      "SELECT current_setting('synchronous_standby_names') = '' OR count(*) >= $1::int AS "
+      "can_commit"
+      "  FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum') AND state = 'streaming'";
+  if (!record.contains("gap_ms")) return;
+  const auto deadline = context.deadline.within(kFirstStandbyWait);
+  const auto session = context.sql.connect(superuser_at(context, primary), deadline);
+  const auto can_commit = [&] {
+    const auto rows = (*session)->run(
+        {kCanCommit, {std::to_string(context.cluster.replication.confirmations)}}, deadline);
+    return rows && !rows->rows.empty() && rows->rows.front().at(0) == "t";
+  };
+  const bool has_ended = session && ports::wait_until(can_commit, deadline, kFirstStandbyPoll);
+  const auto since = (deadline.clock().uptime() - counted_until).count();
+  if (has_ended && since >= 0)
+    record["gap_ms"] = model::field<std::int64_t>(record, "gap_ms", 0) + since;
+  else
+    record.erase("gap_ms");
 }
 
 model::LossVerdict for_all_commits(const Context& context, const model::Node& primary,

@@ -38,4 +38,9 @@ struct FailoverRecord {
 [[nodiscard]] model::LossVerdict for_all_commits(const Context& context, const model::Node& primary,
                                                  model::LossVerdict confirmed);
 
+/// A gap ends when the new primary has the standbys that its commits need. Extends the record's gap
+/// from that uptime to then, or removes it if that takes more than a moment.
+void close_gap(const Context& context, const model::Node& primary, nlohmann::json& record,
+               ports::Duration counted_until);
+
 }  // namespace pgmahout::act

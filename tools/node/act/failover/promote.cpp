@@ -114,9 +114,10 @@ void leave_promotion_note(const Context& context, ports::SqlSession& standby,
 nlohmann::json completed(const Context& context, nlohmann::json record, double ordered_at) {
   const auto since =
       context.deadline.clock().uptime().count() - static_cast<std::int64_t>(ordered_at * 1000);
-  for (const char* span : {"took_ms", "gap_ms"})
-    if (record.contains(span))
-      record[span] = model::field<std::int64_t>(record, span, 0) + std::max<std::int64_t>(since, 0);
+  record["took_ms"] =
+      model::field<std::int64_t>(record, "took_ms", 0) + std::max<std::int64_t>(since, 0);
+  close_gap(context, context.self, record,
+            ports::Duration{static_cast<std::int64_t>(ordered_at * 1000)});
   if (model::field<std::string>(record, "loss", "") != model::name_of(model::Loss::none))
     return record;
   const auto verdict = for_all_commits(

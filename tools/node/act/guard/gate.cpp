@@ -9,6 +9,7 @@
 #include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/local_wal.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/troubles.hpp"
 #include "node/decide/gate_decision.hpp"
@@ -96,6 +97,7 @@ model::Result<decide::GateQuestion> local_facts(const Context& context,
       *record && decide::was_primary(**record, control, context.server.is_fresh_copy());
   question.as_standby = context.server.has_standby_signal() && !armed;
   question.has_led = armed;
+  question.is_survivor = is_survivor(context);
   question.history = local_history(
       context, std::max(control.timeline(), armed ? (*record)->timeline : model::Timeline{}));
   if (!question.as_standby && !question.fence)

@@ -197,12 +197,8 @@ model::Result<void> NodeRoleRepair::repair_synchronous_names(bool leads) {
   if (!question) return std::unexpected(question.error());
   const auto action = decide::decide_names(*question);
   if (action == NamesAction::keep) return {};
-  const Context bounded = within(context_, kSettingsTimeout);
-  const auto server = bounded.sql.connect(local_superuser(bounded), bounded.deadline);
-  if (!server) return std::unexpected(server.error());
   const bool wait = action == NamesAction::set;
-  const auto done = wait ? set_synchronous_names(bounded, **server, context_.self)
-                         : clear_synchronous_names(bounded, **server);
+  const auto done = put_synchronous_names(within(context_, kSettingsTimeout), wait);
   if (!done) return done;
   if (!leads) return {};
   const char* event = wait ? "commits wait for standbys" : "commits wait for no standby any more";

@@ -9,6 +9,7 @@
 #include "node/act/guard/time_travel.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/manager.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/model/heard.hpp"
 #include "node/observe/server.hpp"
@@ -286,6 +287,8 @@ decide::Contact ServerWatch::contact(const Context& bounded) const {
   decide::Contact contact{.standbys_heard = standbys_heard(),
                           .other_nodes = bounded.cluster.confirmers_beside(bounded.self.id)};
   if (decide::standbys_suffice(contact, context_.cluster.replication)) return contact;
+  contact.quorum = is_survivor(context_);
+  if (contact.quorum) return contact;
   const auto ask_manager = [&] {
     contact.quorum = has_quorum_(within(context_, kServerAnswerTimeout));
   };

@@ -141,6 +141,7 @@ const Manager& patroni_manager() {
       .detach = [](const Context& /*context*/,
                    const model::Node& /*node*/) { return Manager::Done{}; },
       .set_paused = patroni::set_paused,
+      .wait_for_standbys = patroni::set_strict,
       .forget_leaders = patroni::forget_leaders,
       .reload = patroni::reload_service,
       .restart = patroni::restart_server,

@@ -198,8 +198,9 @@ class PromotionGate {
       record_.why = ordered_change(record_.from);
     else
       record_.verdict = for_all_commits(context_, context_.self, record_.verdict);
-    if (const auto done = context_.store.write(kPromotionRecord, model::to_line(to_json(record_)));
-        !done)
+    auto line = to_json(record_);
+    line["uptime_ms"] = context_.deadline.clock().uptime().count();
+    if (const auto done = context_.store.write(kPromotionRecord, model::to_line(line)); !done)
       context_.log.error("the journal will lack this promotion: {}", done.error().what);
     return {};
   }
@@ -252,6 +253,9 @@ model::Result<void> record_promotion(const Context& context) {
   if (!history) return std::unexpected(history.error());
   auto line = to_json(FailoverRecord{.history = *history});
   if (const auto left = model::parse_json(**record); left.is_object()) line.update(left);
+  close_gap(context, context.self, line,
+            ports::Duration{model::field<std::int64_t>(line, "uptime_ms", 0)});
+  line.erase("uptime_ms");
   Journal(context, "failover").note(line);
   drop_note(context, kLossNote);
   drop_note(context, kWishNote);

@@ -1,5 +1,6 @@
 #include "node/act/patroni/service.hpp"
 
+#include "decide/present_primary.hpp"
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/expiring_notes.hpp"
@@ -84,6 +85,9 @@ std::string sign_of_outdated_primary(const Context& context, const model::Contro
                    ? state
                    : ask_through_agent(context, *node, kQueryTimeout);
       })};
+  // Hosts that return together would have an etcd of their own.
+  if (const auto* survivor = decide::survivor_in(others))
+    return survivor->name + " has gone on without it";
   const auto history = local_history(context, control.timeline());
   return decide::went_back(control.system_identifier, history,
                            local_wal_end(context, control, history), others);
@@ -208,6 +212,22 @@ model::Result<json> write_settings_to_etcd(const Context& context, bool standbys
 
 model::Result<json> expire_absent_members(const Context& context) {
   return patch_settings(context, {{"member_slots_ttl", 1}});
+}
+
+// Patroni changes the names in its next loop. pgmahout-heal removes those of ALTER SYSTEM.
+model::Result<void> set_strict(const Context& context, bool strict) {
+  const auto live = patch_settings(context, {{kStrictSetting, strict}});
+  if (!live || strict) return model::without_value(live);
+  const auto is_empty = [&] {
+    const auto names = ask_own_server(context, {.text = "SHOW synchronous_standby_names"});
+    return names && names->rows.at(0).at(0) == "";
+  };
+  if (ports::wait_until(is_empty, context.deadline.within(kPatroniReloadTimeout), kQueryRetryDelay))
+    return {};
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::incomplete,
+                   .what = "Patroni still lets commits wait for standbys",
+                   .hint = "see pgmahout status: it must run, and not be paused"});
 }
 
 model::Result<void> set_paused(const Context& context, bool paused) {

@@ -43,6 +43,9 @@ void announce_switchover(const Context& context, const std::function<void()>& or
 [[nodiscard]] model::Result<nlohmann::json> write_settings_to_etcd(const Context& context,
                                                                    bool standbys_stream);
 
+/// Turns strict synchronous mode on or off. pgmahout-heal turns it on once standbys stream.
+[[nodiscard]] model::Result<void> set_strict(const Context& context, bool strict);
+
 /// Pauses or resumes Patroni on all nodes.
 [[nodiscard]] model::Result<void> set_paused(const Context& context, bool paused);
 

@@ -23,6 +23,7 @@
 #include "node/act/pgpool/watchdog_view.hpp"
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/records/last_observation.hpp"
+#include "node/act/replication/synchronous_standbys.hpp"
 #include "node/act/restart.hpp"
 #include "node/act/witness/wal_keeper.hpp"
 #include "node/ports/echo.hpp"
@@ -227,6 +228,7 @@ const Manager& pgpool_manager() {
       .detach = detach_now,
       // pgmahout's failover reads the pause record itself.
       .set_paused = [](const Context& /*context*/, bool /*paused*/) { return Manager::Done{}; },
+      .wait_for_standbys = put_synchronous_names,
       // Pgpool-II finds the primary by querying the servers.
       .forget_leaders = [](const Context& /*context*/) { return Manager::Done{}; },
       .reload = reload_pgpool,

@@ -1,6 +1,7 @@
 #include "node/act/records/arm_primary.hpp"
 
 #include "decide/present_primary.hpp"
+#include "model/commit_guard_names.hpp"
 #include "model/json.hpp"
 
 namespace pgmahout::act {
@@ -30,7 +31,8 @@ model::Result<void> arm_primary(const Context& context, const PrimaryRecord& rec
 }
 
 model::Result<void> forget_primary(const Context& context) {
-  return context.store.remove(kRecordName);
+  const auto done = context.store.remove(model::commit_guard::kVisibleRecord);
+  return done ? context.store.remove(kRecordName) : done;
 }
 
 bool has_led(const Context& context, const model::ServerState& server) {

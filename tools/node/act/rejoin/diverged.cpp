@@ -7,6 +7,7 @@
 
 #include "model/parse.hpp"
 #include "model/wal_file.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/act/records/confirmed.hpp"
 #include "ports/clock.hpp"
 #include "ports/files.hpp"
@@ -39,6 +40,7 @@ std::vector<std::string> waldump_argv(const Context& context, const TimelineRang
 Scan scan(const Context& context, const TimelineRange& stretch, model::Lsn start) {
   Scan found;
   const auto confirmed = recorded_confirmed(context);
+  const auto visible = visible_commits(context);
   std::string words;
   const ports::Command command{
       .argv = waldump_argv(context, stretch, start),
@@ -47,7 +49,8 @@ Scan scan(const Context& context, const TimelineRange& stretch, model::Lsn start
           [&](std::string_view line) {
             if (!is_commit(line, stretch.from)) return;
             ++found.commits;
-            if (confirmed.timeline == stretch.timeline && ends_by(line, confirmed.lsn))
+            if (ends_by(line, visible) ||
+                (confirmed.timeline == stretch.timeline && ends_by(line, confirmed.lsn)))
               ++found.confirmed;
           },
       .on_error_line = [&](std::string_view line) { words.append(line).append("\n"); },

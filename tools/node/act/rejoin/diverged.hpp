@@ -14,7 +14,7 @@ struct Diverged {
   std::uint64_t bytes = 0;  ///< from the fork to the end
   /// Committed after the fork; empty: the WAL is unreadable.
   std::optional<std::uint64_t> transactions;
-  std::uint64_t acknowledged = 0;  ///< of those, the ones that standbys had confirmed
+  std::uint64_t acknowledged = 0;  ///< of those, the ones that clients may have seen
 
   bool operator==(const Diverged&) const = default;
 };

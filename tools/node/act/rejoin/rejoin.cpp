@@ -91,6 +91,7 @@ class Run {
   Run(const Context& context, const Request& request, const clone::Workplace& workplace);
 
   [[nodiscard]] model::Result<Outcome> go();
+  [[nodiscard]] model::Result<bool> save_before_copy();
 
  private:
   [[nodiscard]] model::Result<void> retry_until_streaming();
@@ -147,6 +148,16 @@ model::Result<Outcome> Run::go() {
                    {"primary", request_.primary.name},
                    {"reason", outcome_.reason}});
   return outcome_;
+}
+
+model::Result<bool> Run::save_before_copy() {
+  auto observed = gather_facts(context_, request_.primary);
+  if (!observed) return std::unexpected(observed.error());
+  outcome_.action = RejoinAction::clone;
+  if (auto kept = keep_diverged(*observed); !kept) return std::unexpected(kept.error());
+  if (auto undone = undo_branch(*observed); !undone) return std::unexpected(undone.error());
+  observed->facts.is_stuck = !observed->facts.gives_way;
+  return decide::may_hold_only_copy(observed->facts);
 }
 
 // The server has to be stopped once, and a rewind may fail once. More rounds mean that something
@@ -400,6 +411,22 @@ model::Result<decide::RejoinDecision> preview(const Context& context, const Requ
   observed->facts.primary_keeps_its_standbys = request.primary_keeps_standbys;
   observed->facts.policy = policy_for(context, request);
   return decide::decide_rejoin(observed->facts);
+}
+
+model::Result<clone::Outcome> copy_by_hand(const Context& context, clone::Request request) {
+  const auto workplace = clone::workplace_of(context);
+  const auto lock = workplace.lock();
+  if (!lock) return std::unexpected(lock.error());
+  const auto foreseen =
+      request.replace ? clone::foresee(context, request) : decide::CloneDecision{};
+  if (foreseen && (foreseen->action == decide::CloneAction::copy ||
+                   foreseen->action == decide::CloneAction::stop_and_copy)) {
+    const Request as_rejoin{.primary = request.primary};
+    const auto is_in_doubt = Run(context, as_rejoin, workplace).save_before_copy();
+    if (!is_in_doubt) context.log.warn("{}", to_string(is_in_doubt.error()));
+    request.keeps_old = is_in_doubt.value_or(true);
+  }
+  return clone::run_locked(context, workplace, request);
 }
 
 model::Result<Outcome> run(const Context& context, const Request& request) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "node/act/clone/base_backup.hpp"
+#include "node/act/clone/clone.hpp"
 #include "node/act/rejoin/rejoin_state.hpp"
 #include "node/decide/rejoin_decision.hpp"
 
@@ -36,5 +37,10 @@ void forget_copy_as_stuck(const Context& context);
 /// What a rejoin would do first, and why; changes nothing.
 [[nodiscard]] model::Result<decide::RejoinDecision> preview(const Context& context,
                                                             const Request& request);
+
+/// The copy that a person asks for. It saves and reports the WAL that the primary lacks, and sets
+/// data aside that may hold the only copy of a commit, as the copy of a rejoin does.
+[[nodiscard]] model::Result<clone::Outcome> copy_by_hand(const Context& context,
+                                                         clone::Request request);
 
 }  // namespace pgmahout::act::rejoin

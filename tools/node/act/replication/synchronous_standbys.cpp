@@ -24,8 +24,11 @@ model::Result<void> set_synchronous_names(const Context& context, ports::SqlSess
   return put(context, server, model::synchronous_names(context.cluster, node));
 }
 
-model::Result<void> clear_synchronous_names(const Context& context, ports::SqlSession& server) {
-  return put(context, server, "");
+model::Result<void> put_synchronous_names(const Context& context, bool waits) {
+  const auto server = context.sql.connect(local_superuser(context), context.deadline);
+  if (!server) return std::unexpected(server.error());
+  return waits ? set_synchronous_names(context, **server, context.self)
+               : put(context, **server, "");
 }
 
 }  // namespace pgmahout::act

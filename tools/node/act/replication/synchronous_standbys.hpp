@@ -11,8 +11,7 @@ namespace pgmahout::act {
                                                         ports::SqlSession& server,
                                                         const model::Node& node);
 
-/// Empties synchronous_standby_names, so that commits stop waiting for standbys.
-[[nodiscard]] model::Result<void> clear_synchronous_names(const Context& context,
-                                                          ports::SqlSession& server);
+/// Sets it on this node's server, or empties it so that commits stop waiting for standbys.
+[[nodiscard]] model::Result<void> put_synchronous_names(const Context& context, bool waits);
 
 }  // namespace pgmahout::act

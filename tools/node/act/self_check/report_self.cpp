@@ -20,6 +20,7 @@
 #include "node/act/long_work.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/act/records/replay_speed.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
@@ -96,6 +97,10 @@ std::vector<model::Trouble> troubles_of(const Context& context, const model::Nod
   auto troubles = noted_troubles(context);
   std::ranges::move(noted_work(context), std::back_inserter(troubles));
   std::ranges::move(upgrade::troubles(context), std::back_inserter(troubles));
+  if (const auto alone = read_alone(context))
+    troubles.push_back({.topic = model::kAloneTrouble, .what = alone->node, .since = alone->since});
+  if (is_survivor(context))
+    troubles.push_back({.topic = model::kSurvivorTrouble, .what = context.self.name});
   if (const auto kept = clone::workplace_of(context).kept_directories(); !kept.empty())
     troubles.push_back({.topic = model::kKeptTrouble, .what = decide::listed(kept)});
   if (auto reason = observe::reason_to_reboot(context.server.postmaster()); !reason.empty())

@@ -147,6 +147,10 @@ void Follower::keep_following(const model::SiteRecord& record, const model::Site
   const auto* primary = decide::site_primary(others);
   if (primary != nullptr && (!decide::may_follow(record, *primary) || is_replaced(*primary, own)))
     primary = nullptr;
+  if (primary != nullptr && context_.cluster.other_site.is_foreign && primary->counts_anybody)
+    return stop_acknowledging(*primary);
+  if (primary != nullptr && own.sender != primary->address && awaits_its_rewind(*primary, own))
+    primary = nullptr;
   const bool is_other_cluster =
       primary != nullptr && own.reach && own.reach->cluster != primary->reach->cluster;
   const bool is_behind =
@@ -171,6 +175,42 @@ void Follower::keep_following(const model::SiteRecord& record, const model::Site
   if (done) return retry_.reset();
   context_.log.error("it does not follow the other site, retrying in {} ms: {}",
                      retry_.failed(now()).count(), to_string(done.error()));
+}
+
+// The other tool's next primary would lack the commits that only this site has acknowledged.
+void Follower::stop_acknowledging(const model::SiteServer& primary) {
+  watch_.note_obstacle(primary.address +
+                       " has * in synchronous_standby_names, so this node would "
+                       "acknowledge its commits");
+  if (!context_.server.postmaster()) return;
+  const auto lock = take_lock(within(context_, kFollowerLookInterval), SiteLock::server);
+  if (!lock || !read_record(context_)) return;
+  const auto done = stop_server(FollowerView(within(context_, kJoinTimeout)).context());
+  if (!done) context_.log.error("{}", to_string(done.error()));
+}
+
+// Without a peer to wait for it is copied instead, which leaves its data whole until the end.
+bool Follower::awaits_its_rewind(const model::SiteServer& primary, const model::SiteServer& own) {
+  const FollowerView view(context_);
+  if (!context_.self.may_lead() || read_fence(view.context()).value_or(Fence{})) return false;
+  const auto reach = own.reach ? own.reach : reach_on_disk(context_);
+  auto peers = ask_peers();
+  const auto node_of = [&](const model::SiteServer& peer) {
+    return context_.cluster.find(observe::name_at(context_.cluster, peer.address));
+  };
+  std::erase_if(peers, [&](const auto& peer) { return !node_of(peer)->may_lead(); });
+  const auto before = std::ranges::count_if(
+      peers, [&](const auto& peer) { return node_of(peer)->id < context_.self.id; });
+  if (!reach || !decide::stays_promotable(*reach, primary, peers, static_cast<std::size_t>(before)))
+    return false;
+  const auto is_gone = [](const model::SiteServer& peer) {
+    return !peer.reach && observe::is_out_of_reach(peer.reach.error());
+  };
+  if (std::ranges::all_of(peers, is_gone))
+    return !note_fence(view.context(),
+                       {.reason = "it has WAL that the other site lacks", .is_stuck = true});
+  watch_.note_obstacle("it needs a rewind, and stays as it is until another node streams again");
+  return true;
 }
 
 // A restart also gives the server the limits that its primary has raised. If it then stops at the

@@ -41,6 +41,9 @@ class Follower {
                                            const model::SiteServer* primary, Cure cure);
   void fetch_last_wal(const model::SiteServer& own_server,
                       const std::vector<model::SiteServer>& others);
+  void stop_acknowledging(const model::SiteServer& primary);
+  [[nodiscard]] bool awaits_its_rewind(const model::SiteServer& primary,
+                                       const model::SiteServer& own);
   void tidy_up();
 
   const Context& context_;

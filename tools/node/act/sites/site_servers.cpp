@@ -16,7 +16,8 @@ constexpr const char* kSkippedTimeline = "# skipped when a site took over\n";
 
 constexpr const char* kAskSiteRole =
     "SELECT current_setting('synchronous_standby_names') = $1,"
-    "       EXISTS (SELECT FROM pg_stat_replication WHERE state = 'streaming' AND usename <> $2)";
+    "       EXISTS (SELECT FROM pg_stat_replication WHERE state = 'streaming' AND usename <> $2),"
+    "       current_setting('synchronous_standby_names') LIKE '%*%'";
 
 model::SiteServer ask_at(const Context& context, const ports::SqlTarget& target,
                          const ports::Deadline& deadline) {
@@ -27,7 +28,10 @@ model::SiteServer ask_at(const Context& context, const ports::SqlTarget& target,
       state
           ? (*session)->run({kAskSiteRole, {model::kFollowersMark, model::kReplicaRole}}, deadline)
           : std::unexpected(state.error());
-  if (!rows) return {.address = target.host, .reach = std::unexpected(rows.error())};
+  if (!rows)
+    return {.address = target.host,
+            .reach = std::unexpected(rows.error()),
+            .refuses_us = observe::rejects(rows.error())};
   const bool is_follower = rows->rows.at(0).at(0) == "t";
   return {.address = target.host,
           .reach = model::NodeWal{state->system_identifier, state->history, state->position().lsn},
@@ -35,7 +39,8 @@ model::SiteServer ask_at(const Context& context, const ports::SqlTarget& target,
           .writes = !state->in_recovery && !is_follower,
           .has_standbys = rows->rows.at(0).at(1) == "t",
           .is_follower = is_follower,
-          .sender = state->receiving ? state->sender_host : ""};
+          .sender = state->receiving ? state->sender_host : "",
+          .counts_anybody = rows->rows.at(0).at(2) == "t"};
 }
 
 std::string history_path(const Context& context, model::Timeline timeline) {

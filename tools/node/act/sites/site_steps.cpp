@@ -11,6 +11,7 @@
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/records/arm_primary.hpp"
+#include "node/act/rejoin/rejoin_state.hpp"
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/standby_files.hpp"
 #include "node/act/sites/follower.hpp"
@@ -20,6 +21,7 @@
 #include "node/act/sorting/joining.hpp"
 #include "node/observe/server.hpp"
 #include "ports/files.hpp"
+#include "render/postgresql_parameters.hpp"
 
 namespace pgmahout::act::sites {
 
@@ -93,6 +95,19 @@ void note_takeover(const Context& context, const decide::Takeover& order,
                                    .ended = context.deadline.clock().now()}));
 }
 
+// ALTER SYSTEM at another tool's primary came along with the copy, and would win over our files.
+Done drop_foreign_parameters(const Context& context) {
+  if (!context.cluster.other_site.is_foreign || context.self.witness) return {};
+  const std::string file = context.cluster.postgresql.data_directory + "/postgresql.auto.conf";
+  const auto text = ports::read_file(file);
+  if (!text) return {};
+  const auto kept = clone::without_parameters(*text, [](const std::string& name) {
+    return render::is_clusters_parameter(name) && !name.starts_with("primary_") &&
+           !name.starts_with("recovery_target");
+  });
+  return kept == *text ? Done{} : ports::write_file(file, kept);
+}
+
 // Without the record the node is a paused standby, which a repeated command withdraws again.
 Done become_primary(const Context& context, const decide::Takeover& order, model::Timeline from,
                     model::Timeline to) {
@@ -144,7 +159,13 @@ Done mark_for_copy(const Context& context) {
 model::Result<model::SiteServer> primary_to_follow(const Context& context) {
   if (!read_record(context)) return decide::refuse("it was not withdrawn", "run the command again");
   const auto others = ask_other_site(context);
-  if (const auto* primary = decide::site_primary(others)) return *primary;
+  const auto* primary = decide::site_primary(others);
+  if (primary != nullptr && primary->counts_anybody && context.cluster.other_site.is_foreign)
+    return decide::refuse(
+        primary->address +
+            " has * in synchronous_standby_names, so this site would acknowledge its commits",
+        "name the standbys there, or bring one back; then run the command again");
+  if (primary != nullptr) return *primary;
   return decide::refuse("it sees no primary at the other site", "run the command again");
 }
 
@@ -157,6 +178,8 @@ model::SiteAnswer look(const Context& context) {
       context.server.postmaster() ? ask_own_site_server(context) : model::SiteServer{};
   answer.runs = server.reach.has_value();
   answer.writes = server.writes;
+  // Its files are partly another server's.
+  if (!answer.runs && rejoin::find_cut_off_rewind(context).value_or(rejoin::Lost{})) return answer;
   // A server that has just started has not replayed all that it has.
   if (auto on_disk = answer.writes ? server.reach : reach_on_disk(context)) answer.reach = *on_disk;
   return answer;
@@ -221,7 +244,8 @@ Done stand_by(const Context& asked, const std::string& change) {
   if (!lock) return std::unexpected(lock.error());
   const auto record = read_record(context);
   if (!record) return decide::refuse("its site has taken over meanwhile", "see pgmahout status");
-  const auto fits = check_limits(context);
+  auto fits = check_limits(context);
+  if (fits) fits = drop_foreign_parameters(context);
   return fits ? write_record(context, decide::standing_by(*record, change)) : fits;
 }
 

@@ -9,6 +9,7 @@
 #include "node/act/sites/site_record.hpp"
 #include "node/act/sites/site_servers.hpp"
 #include "node/act/sites/site_steps.hpp"
+#include "node/act/troubles.hpp"
 #include "observe/sites_json.hpp"
 
 namespace pgmahout::act::sites {
@@ -36,6 +37,26 @@ std::string why_none_answers(const std::vector<model::SiteServer>& others) {
   return any ? "" : others.front().address + ": " + others.front().reach.error().what;
 }
 
+// Empty if the other site says whether it writes, or is down.
+std::string why_in_doubt(const std::vector<model::SiteServer>& others) {
+  const auto* refusing = decide::may_lead_unseen(others);
+  if (refusing == nullptr) return "";
+  return refusing->address +
+         " of the other site runs, and may accept writes: " + refusing->reach.error().what;
+}
+
+// One node's restart changes nothing about who leads. A whole site that comes back may have been
+// replaced.
+bool site_is_up(const Context& context) {
+  return std::ranges::contains(
+      ports::at_once(
+          context.runner, peers_with_server(context),
+          [&](const model::Node* node) {
+            return ask_site_server(context, node->address, kSiteGateTimeout).reach.has_value();
+          }),
+      true);
+}
+
 }  // namespace
 
 SiteWatch::SiteWatch(const Context& context)
@@ -60,6 +81,10 @@ void SiteWatch::poll() {
     others_ = others;
     if (record && note.obstacle.empty()) note.obstacle = obstacle_;
   }
+  if (const auto doubt = why_in_doubt(others); own.writes && !doubt.empty())
+    note_trouble(context_, model::kRefusedBySiteTrouble, {.what = doubt});
+  else
+    end_trouble(context_, model::kRefusedBySiteTrouble);
   if (record)
     as_follower(*record, others, asked, note);
   else
@@ -147,10 +172,23 @@ model::Result<void> pass_site_gate(const Context& context) {
     if (auto done = unskip_timelines(context); !done) return done;
   if (!context.cluster.other_site.may_follow_us()) return {};
   const auto control = context.server.control_data(context.deadline);
-  if (!control || control->was_standby) return {};
-  const auto why = has_taken_over(context, ask_other_site(context, kSiteGateTimeout));
-  if (why.empty()) return {};
-  return decide::refuse("PostgreSQL may not start: " + why, "pgmahout site follow");
+  if (!control) return {};
+  const auto others = ask_other_site(context, kSiteGateTimeout);
+  if (const auto why = control->was_standby ? "" : has_taken_over(context, others); !why.empty())
+    return decide::refuse("PostgreSQL may not start: " + why, "pgmahout site follow");
+  const auto doubt = why_in_doubt(others);
+  if (doubt.empty() || site_is_up(context)) {
+    end_trouble(context, model::kStartTrouble);
+    return {};
+  }
+  const model::Error waits{
+      .kind = model::ErrorKind::no_answer,
+      .what = "PostgreSQL may not start: " + doubt,
+      .hint =
+          "if that site has taken over, give this one its passwords, and run pgmahout site follow; "
+          "if not, stop PostgreSQL there until this site runs"};
+  note_trouble(context, model::kStartTrouble, waits);
+  return std::unexpected(waits);
 }
 
 }  // namespace pgmahout::act::sites

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "model/commit_guard_names.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/clone/tablespaces.hpp"
@@ -132,6 +133,7 @@ model::Result<std::vector<std::string>> closed_options(const Context& beside) {
                         {"archive_mode", "off"},
                         {"restore_command", ""},
                         {"synchronous_standby_names", ""},
+                        {model::commit_guard::kDataDirectory, ""},
                         {"shared_buffers", "128MB"}});
   return options;
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "model/commit_guard_names.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/network/lost_hosts.hpp"
@@ -32,7 +33,10 @@ constexpr ports::Duration kTroubleAfter{5000};
 constexpr const char* kAskSupply =
     "SELECT pg_current_wal_flush_lsn(), pg_size_bytes(current_setting('wal_segment_size')),"
     "       (SELECT min(restart_lsn) FROM pg_replication_slots"
-    "         WHERE slot_name = ANY($1::name[]) AND wal_status <> 'lost')";
+    "         WHERE slot_name = ANY($1::name[]) AND wal_status <> 'lost'),"
+    "       EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ANY($1::name[]) AND active),"
+    "       EXISTS (SELECT FROM pg_replication_slots"
+    "                WHERE slot_name = ANY($1::name[]) AND wal_status = 'lost')";
 
 std::string slots_of_successors(const Context& context, const model::Node& primary) {
   std::vector<std::string> slots;
@@ -59,6 +63,9 @@ model::NodeState ask_with_agent(const Context& context, const model::Node& node,
 struct WalKeeper::Supply {
   decide::StockQuestion facts;
   std::uint64_t first = 0;
+  /// Until it does, the witness's older WAL may be all that leads from its data to the commits.
+  bool standby_streams = false;
+  bool standby_is_lost = false;  ///< the primary has dropped WAL that it needs
 };
 
 void WalKeeper::run() { poll_until_stopped(*this, context_.deadline, kLookInterval); }
@@ -158,8 +165,13 @@ model::Result<void> WalKeeper::follow(Own& own, const model::NodeState& primary,
     next_round_ = now();
   else if (const auto& end = own.stock.end;
            decision.action == WitnessAction::follow && end &&
-           end->lsn.bytes / record.segment_bytes + 1 >= supply->first) {
+           (end->lsn.bytes / record.segment_bytes + 1 >= supply->first ||
+            supply->standby_is_lost)) {
     if (auto done = start(own, primary, *supply); !done) return done;
+  } else if (supply->standby_is_lost) {
+    return std::unexpected(model::Error{
+        .what = "it acknowledges no commits: its WAL would continue the data of no standby",
+        .hint = "bring the standby back; until then, pgmahout go-alone lets commits go on"});
   } else {
     if (auto done = begin_anew(own, node, decision); !done) return done;
     supply = ask_supply(node);
@@ -202,7 +214,8 @@ model::Result<void> WalKeeper::start(Own& own, const model::NodeState& primary,
   const auto next =
       model::file_on(primary.server->history, end ? end->lsn.bytes / size : supply.first, size);
   // This comes first, because it may make room for the record.
-  auto done = context_.kept_wal->remove_before(std::min(supply.first, next.number - 1), size);
+  auto done = context_.kept_wal->remove_before(
+      supply.standby_streams ? std::min(supply.first, next.number - 1) : 0, size);
   if (done) done = store(own, record);
   if (done) done = context_.kept_wal->resume_at(next, end ? end->timeline : next.timeline, size);
   if (done && own.fence) done = model::without_value(unfence_after(context_, own.fence->operation));
@@ -211,12 +224,13 @@ model::Result<void> WalKeeper::start(Own& own, const model::NodeState& primary,
   restart_.failed(now());
   was_receiving_ = true;
   // A freeze stores its barrier before it stops the receiver, so one of the two sees the other.
-  return context_.kept_wal->receive({primary_conninfo(context_, node), context_.self.slot_name},
-                                    [&] {
-                                      const auto fence = read_fence(context_);
-                                      const auto text = context_.store.read(model::kWitnessRecord);
-                                      return text && *text == own.stored.text && fence && !*fence;
-                                    });
+  const auto conninfo = primary_conninfo(context_, node) +
+                        " options=" + conninfo_value(model::commit_guard::kSigningOptions);
+  return context_.kept_wal->receive({conninfo, context_.self.slot_name}, [&] {
+    const auto fence = read_fence(context_);
+    const auto text = context_.store.read(model::kWitnessRecord);
+    return text && *text == own.stored.text && fence && !*fence;
+  });
 }
 
 // The last complete record stays, or the witness would know no end of its WAL.
@@ -224,7 +238,8 @@ model::Result<void> WalKeeper::prune(const Own& own, const Supply& supply) const
   if (!own.stock.end) return {};
   const auto size = supply.facts.segment_bytes;
   const auto last = (own.stock.end->lsn.bytes - 1) / size;
-  const auto first = std::min(supply.first, last - std::min<std::uint64_t>(last, 1));
+  const auto first =
+      supply.standby_streams ? std::min(supply.first, last - std::min<std::uint64_t>(last, 1)) : 0;
   if (auto done = context_.kept_wal->remove_before(first, size); !done) return done;
   const auto& needed = supply.facts.standby_needs;
   if (!needed || needed->bytes / size >= std::max(first, own.stock.first.value_or(0))) return {};
@@ -243,7 +258,10 @@ model::Result<WalKeeper::Supply> WalKeeper::ask_supply(const model::Node& primar
   decide::StockQuestion facts{.end = *end,
                               .segment_bytes = static_cast<std::uint64_t>(row.number())};
   if (const auto needed = model::parse_lsn(row.text())) facts.standby_needs = *needed;
-  return Supply{facts, decide::first_to_keep(facts)};
+  return Supply{.facts = facts,
+                .first = decide::first_to_keep(facts),
+                .standby_streams = row.flag(),
+                .standby_is_lost = row.flag()};
 }
 
 // Only the keeper creates the record. A freeze that came since it was read makes the change fail.

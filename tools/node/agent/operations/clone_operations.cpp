@@ -1,5 +1,6 @@
 #include "decide/clone_decision.hpp"
 #include "node/act/clone/clone.hpp"
+#include "node/act/rejoin/rejoin.hpp"
 #include "node/act/sorting/joining.hpp"
 #include "node/agent/job.hpp"
 #include "node/agent/operations/operations.hpp"
@@ -72,7 +73,7 @@ model::Result<nlohmann::json> clone(const Request& request, const Session& sessi
   wanted->on_progress = [&](const act::clone::Progress& progress) {
     session.progress({{"bytes", progress.bytes}, {"total", progress.total}});
   };
-  const auto outcome = act::clone::run(session.context, *wanted);
+  const auto outcome = act::rejoin::copy_by_hand(session.context, *wanted);
   if (!outcome) return std::unexpected(outcome.error());
   return nlohmann::json{
       {"changed", outcome->changed}, {"reason", outcome->reason}, {"bytes", outcome->bytes}};

@@ -1,9 +1,11 @@
+#include "node/act/alone/go_alone.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/failover/failover.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/self_check/reachability.hpp"
+#include "node/act/survivor/take_over_alone.hpp"
 #include "node/act/switchover.hpp"
 #include "node/agent/operations/named_nodes.hpp"
 #include "node/agent/operations/operations.hpp"
@@ -87,6 +89,34 @@ model::Result<nlohmann::json> fence(const Request& request, const Session& sessi
     answer["end_lsn"] = to_string(outcome->end->lsn);
   }
   return answer;
+}
+
+model::Result<nlohmann::json> go_alone(const Request& /*request*/, const Session& session) {
+  const auto told = act::go_alone(session.context);
+  if (!told) return std::unexpected(told.error());
+  return nlohmann::json{{"told", *told}};
+}
+
+model::Result<nlohmann::json> survivor_stop(const Request& /*request*/, const Session& session) {
+  return act::survivor::stop_for_takeover(session.context).transform([] {
+    return nlohmann::json::object();
+  });
+}
+
+model::Result<nlohmann::json> survivor_lead(const Request& /*request*/, const Session& session) {
+  return act::survivor::take_over_alone(session.context).transform([] {
+    return nlohmann::json::object();
+  });
+}
+
+model::Result<nlohmann::json> note_alone(const Request& request, const Session& session) {
+  const auto node = request.text("node");
+  if (!node) return std::unexpected(node.error());
+  const auto since = request.text("since");
+  if (!since) return std::unexpected(since.error());
+  if (auto done = act::write_alone(session.context, {.node = *node, .since = *since}); !done)
+    return std::unexpected(done.error());
+  return nlohmann::json::object();
 }
 
 model::Result<nlohmann::json> pause(const Request& request, const Session& session) {

@@ -126,6 +126,20 @@ namespace pgmahout::agent {
 /// {} -> {"changed"}
 [[nodiscard]] model::Result<nlohmann::json> stop(const Request& request, const Session& session);
 
+/// {} -> {"told":[NODE]}: lets this primary commit without a standby.
+[[nodiscard]] model::Result<nlohmann::json> go_alone(const Request& request,
+                                                     const Session& session);
+
+/// {} -> {}: the two steps of pgmahout go-alone --survivor.
+[[nodiscard]] model::Result<nlohmann::json> survivor_stop(const Request& request,
+                                                          const Session& session);
+[[nodiscard]] model::Result<nlohmann::json> survivor_lead(const Request& request,
+                                                          const Session& session);
+
+/// {"node":PRIMARY,"since":TIME} -> {}: records that it may have commits which no standby has.
+[[nodiscard]] model::Result<nlohmann::json> note_alone(const Request& request,
+                                                       const Session& session);
+
 /// {"reason":WHY} -> {"changed","reason"}: pauses automatic failover on this node. An existing
 /// pause keeps its reason.
 [[nodiscard]] model::Result<nlohmann::json> pause(const Request& request, const Session& session);
