@@ -146,7 +146,7 @@ def test_a_client_that_confirms_nothing(cluster, tmp_path):
     def stuck(trial):
         subscribers.make_slot(cluster, "stuck", failover=False)
         with subscribers.stuck_client(cluster, "stuck", name=trial.standbys[0]):
-            told.expect_finding(trial, "logical.confirms", trial.primary, "stuck")
+            told.expect_finding(trial, "replication.stranger", trial.primary, trial.standbys[0])
         assert wait_for(lambda: not fate(cluster, "stuck")["active"], HANGS)
         logged = len(cluster.on(trial.primary, "cat", LOG))
         with subscribers.stuck_client(cluster, "stuck"):

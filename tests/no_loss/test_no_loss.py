@@ -183,6 +183,22 @@ def no_failover_has_a_proof_after_going_alone(cluster):
     assert history(cluster)[-1]["loss"] == "certain"
 
 
+def a_copy_by_hand_keeps_what_only_the_old_primary_has(cluster):
+    primary, _ = prepared(cluster)
+    with without_standbys(cluster, primary):
+        cluster.sql(primary, "SET synchronous_commit = local; INSERT INTO kept VALUES (1)")
+        cluster.on(primary, "systemctl", "disable", "pgmahout-heal")
+        cluster.lab("kill", primary)
+    successor = cluster.primary()
+    cluster.lab("boot", primary)
+    cluster.on(primary, "systemctl", "stop", "pgmahout-guard", cluster.unit, seconds=90)
+    changed(cluster, "clone", primary, "--replace", "--from", successor)
+    cluster.on(primary, "systemctl", "enable", "--now", "pgmahout-heal", "pgmahout-guard")
+    assert history(cluster)[-1]["undone"] and "data.kept" in findings(cluster)
+    cluster.on(primary, "sh", "-c", "rm -r /var/lib/postgresql/*/*.pgmahout-kept-*")
+    ends_well(cluster)
+
+
 def planned_changes_keep_unlogged_rows(cluster):
     primary, _ = prepared(cluster)
     cluster.sql(primary, "DROP TABLE kept; CREATE UNLOGGED TABLE kept AS SELECT generate_series(1, 1000)")
@@ -248,7 +264,8 @@ def the_primary_survives_and_new_hosts_join(cluster):
 
 STEPS = (emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_nothing,
          a_cancelled_commit_is_no_success_behind_a_partition, a_terminated_commit_is_reported_by_the_old_primary,
-         going_alone_ends_by_itself, no_failover_has_a_proof_after_going_alone, planned_changes_keep_unlogged_rows,
+         going_alone_ends_by_itself, no_failover_has_a_proof_after_going_alone,
+         a_copy_by_hand_keeps_what_only_the_old_primary_has, planned_changes_keep_unlogged_rows,
          a_standby_survives_and_the_others_return, the_primary_survives_and_new_hosts_join)
 
 

@@ -106,6 +106,25 @@ def test_it_follows_through_a_failover_while_it_is_ahead(cluster, tmp_path):
     assert cluster.everywhere(lambda host: cluster.psql(host, "ledger", "SELECT to_regclass('ahead')")) == [""] * 6
 
 
+def test_a_follower_stays_whole_while_the_others_rewind(cluster):
+    old = north.primary()
+    cluster.lab("partition", old, "--from", *north.others(old))
+    north.psql(old, "ledger", "SET synchronous_commit = local; CREATE TABLE further ()")
+    assert wait_for(lambda: all(south.psql(host, "ledger", "SELECT to_regclass('further')") for host in south.names), HANGS, 0.1)
+    cluster.lab("kill", old)
+    seen = set()
+
+    def have_rewound():
+        rewinding = cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/follower_fence.json"), south.names)
+        assert not all(rewinding)
+        seen.update(host for host, found in zip(south.names, rewinding) if found)
+        return len(seen) == len(south.names)
+    assert wait_for(have_rewound, HANGS, 0.05)
+    cluster.lab("heal")
+    cluster.lab("boot", old)
+    follows(south, north)
+
+
 def test_ten_changes_of_site(cluster, tmp_path):
     before, gaps = births(cluster), []
     with ledger(cluster, tmp_path) as client:
@@ -166,6 +185,26 @@ def test_a_forced_promotion_during_a_partition(cluster):
         assert int(commits) >= 3 and cluster.on(host, "ls", place)
     follows(leader, follower)
     assert set(cluster.everywhere(lambda host: cluster.psql(host, "ledger", "SELECT count(*) FROM ledger WHERE run = 'cut off'"))) == {"0"}
+
+
+def test_an_old_site_that_is_refused_stays_down(cluster):
+    leader, follower = roles()
+    cluster.lab("kill", *leader.names)
+    changed(follower, "site", "promote", "--allow-data-loss")
+    is_healthy(follower)
+    rule = f"host all all {leader.vip.rpartition('.')[0]}.0/24 reject"
+    for host in follower.names:
+        cluster.on(host, "sed", "-i", f"1i {rule}", follower.sql(host, "SHOW hba_file"))
+        follower.sql(host, "SELECT pg_reload_conf()")
+    cluster.lab("boot", *leader.names)
+    assert not wait_for(leader.primaries, 40)
+    assert "may accept writes" in " ".join(pgmahout(leader, "status").said.split())
+    for host in follower.names:
+        cluster.on(host, "sed", "-i", "1d", follower.sql(host, "SHOW hba_file"))
+        follower.sql(host, "SELECT pg_reload_conf()")
+    assert wait_for(lambda: leader.status()["site"]["role"] == "held down", HANGS)
+    changed(leader, "site", "follow")
+    follows(leader, follower)
 
 
 def test_a_drill_goes_there_and_back(cluster):

@@ -54,7 +54,8 @@ TEST_CASE("a primary that was heard during the failover counts as heard 0 ms ago
   record.heard = kBegan + ports::Duration{300};
   const auto json = act::to_json(record);
   CHECK(json.at("heard_ms_ago") == 0);
-  CHECK(json.at("gap_ms") == 500);
+  // A primary that is shutting down is heard, and commits nothing.
+  CHECK(json.at("gap_ms") == 800);
 }
 
 TEST_CASE("the history reader understands a failover's record") {

@@ -1,5 +1,6 @@
 #include <doctest/doctest.h>
 
+#include "controller/decide/changes/alone_proposal.hpp"
 #include "controller/decide/changes/left_behind.hpp"
 #include "decide/status/status.hpp"
 #include "reported.hpp"
@@ -18,7 +19,8 @@ model::Proposal change_to_n1(const Reported& reported, bool is_orderly, bool all
   decide::name_what_stays({.evidence = evidence,
                            .unlogged = std::vector<std::string>{"shop: cache"},
                            .is_orderly = is_orderly,
-                           .allow_slot_loss = allow_slot_loss},
+                           .allow_slot_loss = allow_slot_loss,
+                           .allow_unlogged_loss = true},
                           proposal);
   return proposal;
 }
@@ -179,4 +181,32 @@ TEST_CASE("a failover takes as long as the backlog of the standby that must conf
   reported.cluster.replication.synchronous = model::Synchronous::off;
   reported.cluster.replication.durability = model::Durability::preferred;
   CHECK(readiness_of(reported).failover_seconds == 4);
+}
+
+TEST_CASE("rows of unlogged tables must be given up, also if the primary cannot say") {
+  const Reported reported;
+  const auto evidence = decide::gather(reported.cluster, reported.reports);
+  const auto is_allowed = [&](model::Result<std::vector<std::string>> unlogged) {
+    model::Proposal proposal;
+    decide::name_what_stays({.evidence = evidence, .unlogged = std::move(unlogged)}, proposal);
+    return proposal.allowed();
+  };
+  CHECK(is_allowed({}));
+  CHECK_FALSE(is_allowed(std::vector<std::string>{"shop: cache"}));
+  CHECK_FALSE(is_allowed(std::unexpected(model::Error{})));
+}
+
+TEST_CASE("a primary goes alone only if another host can record it, or as the survivor") {
+  Reported reported;
+  const auto evidence = [&] { return decide::gather(reported.cluster, reported.reports); };
+  CHECK_FALSE(decide::propose_going_alone(evidence()).nothing_to_do.empty());
+  reported.server(0).standbys.clear();
+  reported.reports.nodes.at(2) = std::unexpected(model::Error{});
+  CHECK(decide::propose_going_alone(evidence()).nothing_to_do.empty());
+  CHECK(decide::propose_going_alone(evidence()).allowed());
+  CHECK_FALSE(decide::propose_survivor(evidence(), "n0").allowed());
+  reported.reports.nodes.at(1) = std::unexpected(model::Error{});
+  CHECK_FALSE(decide::propose_going_alone(evidence()).allowed());
+  CHECK(decide::propose_survivor(evidence(), "n0").allowed());
+  CHECK_FALSE(decide::propose_survivor(evidence(), "n1").allowed());
 }

@@ -199,18 +199,28 @@ model::Parameters with_slot_extension(const Subject& subject, model::Parameters 
   return settings;
 }
 
-// Beside the user's own libraries too.
-model::Parameters with_commit_guard(const Subject& subject, model::Parameters settings) {
+Section commit_guard(const Subject& subject) {
   namespace names = model::commit_guard;
-  settings = model::with_lower_case_names(settings);
-  auto& libraries = settings["shared_preload_libraries"];
-  if (const auto ours = subject.layout.libexec + names::kLibrary; !libraries.contains(ours))
-    libraries += (libraries.empty() ? "" : ", ") + ours;
-  settings[names::kDataDirectory] = subject.cluster.postgresql.data_directory;
-  settings[names::kStateDirectory] = subject.layout.state;
-  if (subject.cluster.replication.is_strict()) settings[names::kIsStrict] = "on";
-  auto& nodes = settings[names::kNodes] = "";
+  std::string nodes;
   for (const auto& node : subject.cluster.nodes) nodes += "/" + node.name + "=" + node.address;
+  Section section{
+      .title = "Commit guard",
+      .note = "It lets only these nodes acknowledge commits, and no cancel end the wait for them.",
+      .parameters = {{"shared_preload_libraries", subject.layout.libexec + names::kLibrary},
+                     {names::kDataDirectory, subject.cluster.postgresql.data_directory},
+                     {names::kStateDirectory, subject.layout.state},
+                     {names::kNodes, nodes}}};
+  if (subject.cluster.replication.is_strict())
+    section.parameters.push_back({names::kIsStrict, "on"});
+  return section;
+}
+
+// The user's own libraries take the place of that line.
+model::Parameters with_commit_guard(const Subject& subject, model::Parameters settings) {
+  const auto ours = subject.layout.libexec + model::commit_guard::kLibrary;
+  for (auto& [name, value] : settings)
+    if (model::lower_case(name) == "shared_preload_libraries" && !value.contains(ours))
+      value += (value.empty() ? "" : ", ") + ours;
   return settings;
 }
 
@@ -276,7 +286,7 @@ Files postgresql_conf(const Subject& subject) {
   auto sections = with_settings(
       {files(subject), postgresql_tls(subject), dead_peers(subject), memory(subject),
        replication(subject), outside_replicas(subject), delay(subject), logical_slots(subject),
-       archive(subject), logging()},
+       archive(subject), commit_guard(subject), logging()},
       with_commit_guard(
           subject, with_slot_extension(subject, with_safe_restore_command(postgresql.settings))),
       {.table = postgresql_parameters(),

@@ -115,6 +115,10 @@ std::vector<Broken> broken_services() {
        [](Diagnosed& reported) { troubled(reported, model::kStalledTrouble); }},
       {"upgrade.switching", "",
        [](Diagnosed& reported) { troubled(reported, model::kSwitchTrouble); }},
+      {"commits.unguarded", "n1",
+       [](Diagnosed& reported) { troubled(reported, model::kCommitGuardTrouble); }},
+      {"replication.stranger", "n0",
+       [](Diagnosed& reported) { reported.server(0).standbys.push_back({.name = "stranger/n1"}); }},
       {"logical.confirms", "n0",
        [](Diagnosed& reported) {
          reported.server(0).slots.push_back({.name = "n1", .logical = true, .confirms = true});

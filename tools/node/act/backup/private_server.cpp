@@ -45,6 +45,8 @@ archive_mode = off
 archive_cleanup_command = ''
 recovery_end_command = ''
 synchronous_standby_names = ''
+# The commit guard then leaves it alone.
+pgmahout.data_directory = ''
 primary_conninfo = ''
 primary_slot_name = ''
 recovery_min_apply_delay = 0

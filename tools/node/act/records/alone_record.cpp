@@ -50,9 +50,13 @@ model::Result<void> remove_alone(const Context& context, const Alone& alone) {
   return model::without_value(context.store.remove_if(kAloneRecord, **text));
 }
 
+// A primary without the commit guard may have been lost before pgmahout-heal saw its empty names.
 model::Lsn visible_commits(const Context& context) {
-  const auto alone = read_alone(context);
-  if (alone && alone->node == context.self.name) return {std::numeric_limits<std::uint64_t>::max()};
+  const bool was_emptied =
+      context.store.read(model::commit_guard::kPromiseRecord).value_or(std::nullopt) &&
+      context.server.data_file("postgresql.auto.conf").contains("synchronous_standby_names = ''");
+  if (was_emptied || read_alone(context).value_or(Alone{}).node == context.self.name)
+    return {std::numeric_limits<std::uint64_t>::max()};
   return recorded_visible(context);
 }
 

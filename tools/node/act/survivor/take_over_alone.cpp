@@ -84,9 +84,11 @@ model::Result<void> stop_for_takeover(const Context& context) {
       !sites::reach_on_disk(context))
     return decide::refuse("its data are not whole: they are missing, or half rewound",
                           "restore the cluster from its backups");
-  return model::without_value(fence(uninterrupted(context, kTakeoverTimeout),
-                                    {.reason = kOthersAreLost, .operation = kByTakeover},
-                                    ports::StopMode::immediate));
+  const Context steady = uninterrupted(context, kTakeoverTimeout);
+  const auto fenced = fence(steady, {.reason = kOthersAreLost, .operation = kByTakeover},
+                            ports::StopMode::immediate);
+  // A start that waits at the gate for the others would hold up ours.
+  return fenced ? stop_server(steady) : model::without_value(fenced);
 }
 
 model::Result<void> take_over_alone(const Context& asked) {
