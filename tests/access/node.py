@@ -106,14 +106,15 @@ class Node:
     def _make_machine(self):
         self.top.chmod(0o755)
         run("mount", "-t", "tmpfs", "tmpfs", self.top)
-        for place in ("etc", "var"):
+        for place in ("etc", "var", "usr/libexec"):
             for part in ("upper", "work"):
-                self.file(f"{place}-{part}").mkdir()
+                self.file(f"{place}-{part}").mkdir(parents=True)
             run("mount", "-t", "overlay", "overlay", "-o",
                 f"lowerdir=/{place},upperdir={self.top}/{place}-upper,workdir={self.top}/{place}-work", f"/{place}")
         run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/run")
         run("install", "-d", "-o", "postgres", "/run/postgresql", "/run/pgmahout-pooler", "/var/lib/pgmahout", "/var/lib/postgresql")
         run("install", self.build / "tools/on_node", self.file("guard"))
+        run("install", "-D", self.build / "tools/commit_guard.so", "/usr/libexec/pgmahout/commit_guard.so")
         for address in (*NODES.values(), *CLIENTS, STRANGER):
             run("ip", "address", "add", f"{address}/32", "dev", "lo")
         Path("/etc/hosts").write_text(f"127.0.0.1 localhost\n{CLIENTS[0]} office\n")
@@ -181,7 +182,7 @@ class Node:
     def end(self):
         for name in list(self.programs)[::-1]:
             self.stop(name)
-        run("umount", "--lazy", "/etc", "/var", "/run", self.top)
+        run("umount", "--lazy", "/etc", "/var", "/usr/libexec", "/run", self.top)
 
     def sql(self, text, *where):
         return run(*AS_POSTGRES, f"{BIN}/psql", "-XAtq", "-v", "ON_ERROR_STOP=1", *where, input=text).stdout.strip()

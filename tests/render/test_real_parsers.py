@@ -116,7 +116,8 @@ class World:
                        "/var/lib/postgresql": self.top / "home",
                        "/var/log/postgresql": self.top / "log",
                        "/etc/pgpool2": self.top / "pgpool",
-                       "/etc/pgmahout": self.top / "etc"}
+                       "/etc/pgmahout": self.top / "etc",
+                       "/usr/libexec/pgmahout/commit_guard.so": self.top / "commit_guard.so"}
 
     def inventory(self, **changes):
         path = self.top / "inventory.yml"
@@ -144,6 +145,7 @@ class World:
         return text
 
     def install(self):
+        shutil.copy(Path(self.pgmahout).with_name("commit_guard.so"), self.top)
         for directory in ("home", "run", "log", "arch ive", "tmp", "da ta"):
             (self.top / directory).mkdir()
         for destination, file in self.files.items():

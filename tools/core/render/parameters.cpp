@@ -50,7 +50,8 @@ Parameter* find(std::vector<Section>& sections, std::string_view name,
 void hold_to_table(const std::vector<Section>& sections, const SettingRules& rules) {
   for (const auto& section : sections)
     for (const auto& parameter : section.parameters)
-      if (const auto unknown = rules.table.unknown(parameter.name, rules.version))
+      if (const auto unknown = rules.table.unknown(parameter.name, rules.version);
+          unknown && !parameter.name.starts_with("pgmahout."))
         throw std::logic_error(unknown->what);
 }
 
