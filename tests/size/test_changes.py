@@ -90,7 +90,7 @@ def test_a_switchover_waits_for_a_long_last_checkpoint(cluster, play):
         with table_of(cluster, 100, "UNLOGGED"):
             cluster.sql(trial.primary, "CHECKPOINT")
             with slow_process(cluster, trial.primary, "checkpointer", 4 * MB):
-                trial.fault("switchover", lambda: changed(cluster, "switchover"))
+                trial.fault("switchover", lambda: changed(cluster, "switchover", "--allow-unlogged-loss"))
             told.expect_replaced(trial)
             ways = [each["rejoined"] for each in cluster.journal(trial.primary)[earlier:] if "rejoined" in each]
             expect(trial, "rewind" not in ways, "the old primary was crashed and rewound")

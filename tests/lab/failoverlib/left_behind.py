@@ -28,9 +28,9 @@ def _restart_in_place(trial: Trial) -> None:
 def in_use_unlogged_table(trial: Trial) -> None:
     cluster = trial.cluster
     cluster.psql(trial.primary, "ledger", "CREATE UNLOGGED TABLE cache AS SELECT generate_series(1, 100)")
+    _expect_named(trial, "ledger: public.cache", REFUSED, "switchover")
     for command in ("restart", "switchover"):
-        _expect_named(trial, "ledger: public.cache", OK, command)
-    expect(trial, "--in-place" in once_allowed(cluster, "restart", "--dry-run").said, "restart offers no way to keep it")
+        _expect_named(trial, "ledger: public.cache", OK, command, "--allow-unlogged-loss")
     _restart_in_place(trial)
     rows = cluster.psql(cluster.primary(), "ledger", "SELECT count(*) FROM cache")
     expect(trial, rows == "100", f"the unlogged table has {rows} rows")
