@@ -78,6 +78,13 @@ def without_standbys(cluster, primary):
                    *(() if host == cluster.witness else (cluster.unit,)))
 
 
+def successor_among_stopped_standbys(cluster):
+    """Patroni has struck them from its list of synchronous standbys, and so elects none."""
+    if cluster.stack == "patroni":
+        assert wait_for(lambda: pgmahout(cluster, "failover", "--allow-data-loss", "--yes").code == 0 or cluster.primaries(), HANGS)
+    return cluster.primary()
+
+
 def emptied_names_acknowledge_nothing(cluster):
     primary, _ = prepared(cluster)
     with without_standbys(cluster, primary):
@@ -141,6 +148,7 @@ def a_terminated_commit_is_reported_by_the_old_primary(cluster):
         assert client.returncode != 0 and rows(cluster) == "1"
         assert not commits(cluster, primary, "INSERT INTO kept VALUES (1) ON CONFLICT (id) DO UPDATE SET id = excluded.id")
         cluster.lab("kill", primary)
+    successor_among_stopped_standbys(cluster)
     assert rows(cluster) == "0"
     cluster.lab("boot", primary)
     ends_well(cluster)
@@ -189,7 +197,7 @@ def a_copy_by_hand_keeps_what_only_the_old_primary_has(cluster):
         cluster.sql(primary, "SET synchronous_commit = local; INSERT INTO kept VALUES (1)")
         cluster.on(primary, "systemctl", "disable", "pgmahout-heal")
         cluster.lab("kill", primary)
-    successor = cluster.primary()
+    successor = successor_among_stopped_standbys(cluster)
     cluster.lab("boot", primary)
     cluster.on(primary, "systemctl", "stop", "pgmahout-guard", cluster.unit, seconds=90)
     changed(cluster, "clone", primary, "--replace", "--from", successor)

@@ -140,7 +140,9 @@ PromotionDecision decide_promotion(const PromotionQuestion& question) {
     proof = std::to_string(vouching) +
             " voters have left the old primary and have no more WAL than " + self.name + "; " +
             std::to_string(question.voters->needed) + " are needed";
-    if (auto doubt = committed_alone(question.seen); !doubt.empty())
+    // Patroni starts a crashed primary as a standby. Its disk has what it committed alone.
+    const bool was_primary = question.voters->names.front() == self.name;
+    if (auto doubt = committed_alone(question.seen); !doubt.empty() && !was_primary)
       proof = std::move(doubt);
     else if (stands_still && vouching >= question.voters->needed)
       return {Promotion::open, {model::Loss::none, proof}};

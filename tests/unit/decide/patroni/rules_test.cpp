@@ -54,6 +54,18 @@ TEST_CASE("the gate before Patroni's promotion") {
   CHECK(decide::decide_promotion(question).verdict.loss == model::Loss::unknown);
 }
 
+TEST_CASE("after commits without a standby, only the primary that made them has a proof") {
+  model::Observation seen{{observed::standby(0, 100), observed::silent(1), observed::silent(2)}};
+  seen.nodes[0].server->frozen = seen.nodes[0].server->knows_of_alone = true;
+  const auto action_among = [&](const std::vector<std::string>& voters) {
+    return decide::decide_promotion(
+               {.seen = seen, .before = seen, .self = 0, .voters = decide::Voters{voters, 1}})
+        .action;
+  };
+  CHECK(action_among({"n0"}) == Promotion::open);
+  CHECK(action_among({"n1", "n0"}) == Promotion::wait);
+}
+
 TEST_CASE("a standby with a flaw gives way to a sound one, unless it has more WAL") {
   model::Observation seen{
       {observed::silent(0), observed::standby(1, 500), observed::standby(2, 500)}};

@@ -45,9 +45,9 @@ void close_gap(const Context& context, const model::Node& primary, nlohmann::jso
                ports::Duration counted_until) {
   constexpr ports::Duration kFirstStandbyWait{2000};
   constexpr ports::Duration kFirstStandbyPoll{20};
-  constexpr const char* kCanCommit =
-      "SELECT current_setting('synchronous_standby_names') = '' OR count(*) >= $1::int AS "
-      "can_commit"
+  static constexpr const char* kCanCommit =
+      "SELECT current_setting('synchronous_standby_names') = ''"
+      " OR count(*) >= $1::int AS can_commit"
       "  FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum') AND state = 'streaming'";
   if (!record.contains("gap_ms")) return;
   const auto deadline = context.deadline.within(kFirstStandbyWait);

@@ -8,6 +8,7 @@
 #include "node/act/local_wal.hpp"
 #include "node/act/outside_senders.hpp"
 #include "node/act/patroni/api.hpp"
+#include "node/act/replication/synchronous_standbys.hpp"
 #include "node/decide/went_back.hpp"
 #include "node/observe/server.hpp"
 #include "ports/files.hpp"
@@ -21,6 +22,7 @@ using nlohmann::json;
 
 constexpr ports::Duration kServerStartTimeout{60000};
 constexpr ports::Duration kQuorumWait{5000};
+constexpr ports::Duration kHealLooks{10000};
 constexpr ports::Duration kPatroniReloadTimeout{30000};
 constexpr ports::Duration kQueryTimeout{3000};
 constexpr ports::Duration kQueryRetryDelay{200};
@@ -214,20 +216,18 @@ model::Result<json> expire_absent_members(const Context& context) {
   return patch_settings(context, {{"member_slots_ttl", 1}});
 }
 
-// Patroni changes the names in its next loop. pgmahout-heal removes those of ALTER SYSTEM.
+// Patroni keeps its last names while no standby comes or goes, so ALTER SYSTEM overrides them.
+// pgmahout-heal takes that back as long as it knows the mode as strict, and again once it is.
 model::Result<void> set_strict(const Context& context, bool strict) {
   const auto live = patch_settings(context, {{kStrictSetting, strict}});
   if (!live || strict) return model::without_value(live);
-  const auto is_empty = [&] {
-    const auto names = ask_own_server(context, {.text = "SHOW synchronous_standby_names"});
-    return names && names->rows.at(0).at(0) == "";
+  const auto heal_knows = [&] {
+    const auto names = context.store.read(render::kStandbyNamesRecord).value_or(std::nullopt);
+    return names.value_or("").ends_with("= ''\n");
   };
-  if (ports::wait_until(is_empty, context.deadline.within(kPatroniReloadTimeout), kQueryRetryDelay))
-    return {};
-  return std::unexpected(
-      model::Error{.kind = model::ErrorKind::incomplete,
-                   .what = "Patroni still lets commits wait for standbys",
-                   .hint = "see pgmahout status: it must run, and not be paused"});
+  if (!ports::wait_until(heal_knows, context.deadline.within(kHealLooks), kQueryRetryDelay))
+    context.log.warn("pgmahout-heal has not seen yet that commits wait for no standby");
+  return put_synchronous_names(context, false);
 }
 
 model::Result<void> set_paused(const Context& context, bool paused) {

@@ -14,7 +14,6 @@
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/rejoin_state.hpp"
 #include "node/act/replication/standby_files.hpp"
-#include "node/act/replication/synchronous_standbys.hpp"
 #include "node/act/sites/site_record.hpp"
 #include "node/act/sites/site_servers.hpp"
 
@@ -99,7 +98,6 @@ model::Result<void> take_over_alone(const Context& asked) {
     if (done) done = promote_survivor(context);
   }
   if (done) done = context.store.remove(model::commit_guard::kPromiseRecord);
-  if (done) done = put_synchronous_names(context, false);
   if (done) done = context.manager.wait_for_standbys(context, false);
   if (!done) return done;
   // A Patroni that knows no primary would elect one.

@@ -294,6 +294,7 @@ void on_transaction(int event, void* /*argument*/) {
 UtilityHook next_utility = nullptr;
 
 // COMMIT PREPARED waits within the statement.
+// NOLINTNEXTLINE(readability-function-size): PostgreSQL chooses the arguments
 void on_utility(Word statement, Word b, Word c, Word d, Word e, Word f, Word g, Word h) {
   const bool commits =
       IsUnderPostmaster &&
