@@ -18,7 +18,7 @@ import machines as lan
 
 pytestmark = pytest.mark.apart
 TOOLS = ("node", "failover", "follow_primary", "escalation", "de_escalation", "recovery_1st_stage",
-         "pgpool_remote_start", "guard")
+         "pgpool_remote_start", "guard", "commit_guard.so")
 OK, REFUSED, INCOMPLETE = 0, 4, 6
 # No guard runs here that would create them. A primary that rejects Pgpool-II is not replaced.
 OWN_ROLES = {"pgmahout_node": "SUPERUSER", "pgpool": ""}

@@ -203,7 +203,7 @@ def a_copy_by_hand_keeps_what_only_the_old_primary_has(cluster):
     changed(cluster, "clone", primary, "--replace", "--from", successor)
     cluster.on(primary, "systemctl", "enable", "--now", "pgmahout-heal", "pgmahout-guard")
     assert history(cluster)[-1]["undone"] and "data.kept" in findings(cluster)
-    cluster.on(primary, "sh", "-c", "rm -r /var/lib/postgresql/*/*.pgmahout-kept-*")
+    cluster.on(primary, "sh", "-c", f"rm -r {cluster.sql(successor, 'SHOW data_directory')}.pgmahout-kept-*")
     ends_well(cluster)
 
 

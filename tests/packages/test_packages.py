@@ -141,7 +141,7 @@ def test_nothing_of_the_compiler_is_loaded(folder: Path, program: str) -> None:
     """A node has an older C++ library, and whoever makes the builder's directory there must not get in by that."""
     headers = said("objdump", "-p", unpacked("pgmahout-node", folder) / program)
     found = re.findall(r"NEEDED +lib(?:stdc\+\+|gcc_s|atomic).*|R(?:UN)?PATH.*", headers)
-    expect("libpq" in headers and not found, f"{program} has {found}")
+    expect("libc.so" in headers and not found, f"{program} has {found}")
 
 
 @pytest.mark.parametrize("program", PROGRAMS)

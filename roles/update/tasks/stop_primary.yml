@@ -10,11 +10,15 @@
     operation_words: [--reason, the primary reboots in place]
     operation_command: "{{ update_command }}"
 
-# Only a clean shutdown keeps the rows of unlogged tables. A paused Patroni leaves its server running.
-- name: Shut PostgreSQL down
+# Only a clean shutdown keeps the rows of unlogged tables.
+- name: Stop the service of PostgreSQL
+  ansible.builtin.systemd:
+    name: "{{ update_layout.postgresql_service }}"
+    state: stopped
+
+- name: Shut down the server that a paused Patroni leaves running
   ansible.builtin.shell:
     cmd: |
-      systemctl stop {{ update_layout.postgresql_service | quote }}
       pg_ctl() {
         runuser -u {{ update_os_user | quote }} -- {{ update_layout.postgresql_bin | quote }}/pg_ctl \
           -D {{ update_cluster.postgresql.data_directory | quote }} "$@"
