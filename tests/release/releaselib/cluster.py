@@ -19,7 +19,7 @@ import machines as lan  # noqa: E402
 from .conversations import INVENTORY, NODES, Talk  # noqa: E402
 
 TOOLS = ("failover", "follow_primary", "escalation", "de_escalation", "recovery_1st_stage", "pgpool_remote_start",
-         "guard", "node")
+         "guard", "node", "commit_guard.so")
 TALKS = "/tmp/talks"
 GUARDED = "/tmp/guarded"  # from then on PostgreSQL's unit asks the gate, as after the playbooks' stage "guard"
 HEARD = "/usr/libexec/pgmahout/heard"  # where the agent itself is, under its own name
