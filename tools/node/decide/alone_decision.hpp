@@ -18,7 +18,8 @@ struct AloneDecision {
   bool records = false;   ///< on all nodes, that the primary may have committed alone
   bool restores = false;  ///< synchronous_standby_names
   bool promises = false;
-  bool ends = false;  ///< the record
+  bool ends = false;       ///< the record
+  bool withdraws = false;  ///< the promise
 
   bool operator==(const AloneDecision&) const = default;
 };

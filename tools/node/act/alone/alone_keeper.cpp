@@ -181,6 +181,7 @@ model::Result<void> AloneKeeper::as_primary(const Context& bounded, const Look& 
                        }});
   if (done && decision.promises && !is_promised)
     done = context_.store.write(guard_names::kPromiseRecord, server.cluster);
+  if (done && decision.withdraws) done = context_.store.remove(guard_names::kPromiseRecord);
   if (done && decision.ends && record) {
     context_.log.info("standbys have all commits again");
     Journal(context_, "guard").note({{"synchronous", "standbys have all commits again"}});
