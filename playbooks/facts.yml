@@ -98,6 +98,7 @@
           cluster_facts_result.msg.hosts[inventory_hostname].layout.state,
           '/etc/systemd/logind.conf.d/pgmahout.conf', '/var/cache/pgmahout/package.sha256', '/usr/bin/pgmahout',
           '/etc/pgmahout/converting', '/var/lib/pgmahout/upgrade.json', '/var/lib/pgmahout/witness.json',
+          '/var/lib/pgmahout/new_site',
           '/etc/pgmahout/internal_ports.nft', '/etc/systemd/system/pgmahout-internal-ports.service'] }}
         cluster_state_units:
           - systemd-logind.service

@@ -21,6 +21,18 @@
         adoption_addresses: >-
           {{ cluster_facts_result.msg.hosts.values() | map(attribute='node.address') | list + ['127.0.0.1', '::1'] }}
       when: cluster_state_adopted | default('') | length > 0
+
+    # The stage "follow" removes it, in this run or in one that repeats it.
+    - name: Note that the other site may lead this new one
+      ansible.builtin.copy:
+        dest: /var/lib/pgmahout/new_site
+        content: ""
+        mode: "0644"
+      register: __new_site
+      when:
+        - cluster_facts_result.msg.cluster.other_site is defined
+        - not cluster_state_exists or '/var/lib/pgmahout/new_site' in cluster_state_probe.files
+        - not ansible_check_mode
   roles:
     - role: postgresql
       vars:
@@ -46,6 +58,7 @@
           {{ groups['postgres'] | map('extract', hostvars, 'cluster_state_probe') | rejectattr('paused', 'equalto', '')
           | map(attribute='pause_owner', default='') | list }}
         postgresql_units: "{{ cluster_state_probe.units }}"
+        postgresql_read_only: "{{ __new_site is not skipped }}"
         postgresql_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         postgresql_lacks_packages: >-
           {{ ansible_check_mode

@@ -1,5 +1,5 @@
 ---
-# A second site is built and verified as any cluster. Only then are its empty data replaced.
+# A new site is built and verified as any cluster, but read-only for applications. Only then are its empty data replaced.
 - name: Follow the other site
   hosts: postgres
   gather_facts: false
@@ -34,3 +34,29 @@
               | default(__follow_result.stderr, true) }}
               Run pgmahout site follow to see all checks, and to go on.
             quiet: true
+
+    - name: End the wait of a new site
+      when:
+        - cluster_facts_result.msg.cluster.other_site is defined
+        - not ansible_check_mode
+        - not cluster_state_exists or '/var/lib/pgmahout/new_site' in cluster_state_probe.files
+      block:
+        - name: Let the applications write, because no other site leads
+          ansible.builtin.include_role:
+            name: postgresql
+            tasks_from: read_only
+            apply:
+              tags: [follow]
+          vars:
+            postgresql_cluster: "{{ cluster_facts_result.msg.cluster }}"
+            postgresql_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
+          when:
+            - inventory_hostname == cluster_state_primary
+            - not cluster_state_follows
+            - not hostvars[ansible_play_hosts | first].__follow_result.changed
+
+        - name: Remove the note of a new site
+          ansible.builtin.file:
+            path: /var/lib/pgmahout/new_site
+            state: absent
+          become: true

@@ -1,11 +1,16 @@
 """What administrators and applications do when commits hang. No row that a client saw committed goes missing in silence."""
 
 import subprocess
+import tempfile
 import time
 from contextlib import contextmanager
+from pathlib import Path
 
+import pytest
 from failoverlib import kinds, lab
 from failoverlib.cluster import AS_POSTGRES, HANGS, run, wait_for
+from failoverlib.initial import InitialCluster
+from failoverlib.newer_packages import CLIENT, SERVER, Releases
 from failoverlib.operations import REFUSED, once_allowed, pgmahout
 from harness import stories
 from lablib.systems import SYSTEM
@@ -174,6 +179,45 @@ def going_alone_ends_by_itself(cluster):
     assert history(cluster)[-1]["loss"] == "none"
 
 
+def going_alone_needs_only_one_other_host(cluster):
+    primary, (standby, *rest) = prepared(cluster)
+    cluster.lab("kill", standby)
+    third = rest or [cluster.witness]
+    cluster.on(*third, "systemctl", "stop", *(("pgmahout-heal", cluster.unit) if rest else ("pgmahout-guard",)), seconds=90)
+    assert wait_for(lambda: pgmahout(cluster, "go-alone", "--yes").code == 0 and commits(cluster, primary, "DELETE FROM kept"), HANGS)
+    assert commits(cluster, primary, "INSERT INTO kept VALUES (1)")
+    cluster.lab("kill", primary, *third)
+    cluster.lab("boot", standby, *third)
+    time.sleep(2 * REFUSING)
+    assert not cluster.primaries()
+    cluster.lab("boot", primary)
+    assert rows(cluster) == "1"
+    ends_well(cluster)
+
+
+def the_witness_keeps_what_leads_to_its_commits(cluster):
+    """Also where the primary has dropped the WAL that the standby needs."""
+    if cluster.stack == "patroni":
+        pytest.skip("its witness acknowledges nothing")
+    primary, (standby,) = prepared(cluster)
+    cluster.lab("partition", standby)
+    for limit in ("max_slot_wal_keep_size", "wal_keep_size"):
+        alter(cluster, primary, f"SET {limit} = '64MB'")
+
+    def slot_is_lost():
+        cluster.sql(primary, "SELECT pg_logical_emit_message(true, 'filler', repeat('x', 16 << 20))")
+        cluster.sql(primary, "CHECKPOINT")
+        return cluster.sql(primary, "SELECT count(*) FROM pg_replication_slots WHERE wal_status = 'lost'") == "1"
+    assert wait_for(slot_is_lost, HANGS)
+    time.sleep(REFUSING)
+    assert commits(cluster, primary, "INSERT INTO kept SELECT generate_series(1, 1000)")
+    cluster.lab("kill", primary)
+    cluster.lab("heal")
+    assert rows(cluster) == "1000"
+    cluster.lab("boot", primary)
+    ends_well(cluster)
+
+
 def no_failover_has_a_proof_after_going_alone(cluster):
     primary, standbys = prepared(cluster)
     with without_standbys(cluster, primary):
@@ -224,6 +268,22 @@ def planned_changes_keep_unlogged_rows(cluster):
     ends_well(cluster)
 
 
+def an_update_keeps_unlogged_rows(cluster):
+    primary, _ = prepared(cluster)
+    cluster.sql(primary, "DROP TABLE kept; CREATE UNLOGGED TABLE kept AS SELECT generate_series(1, 1000)")
+    started = cluster.sql(primary, "SELECT pg_postmaster_start_time()")
+    with tempfile.TemporaryDirectory() as scratch:
+        releases = Releases(cluster, Path(scratch))
+        releases.open_source()
+        releases.publish((SERVER, CLIENT), "good")
+    ended = pgmahout(cluster, "update", "--yes", seconds=900)
+    assert ended.code == 0, ended.said
+    assert (cluster.primary(), rows(cluster)) == (primary, "1000")
+    assert cluster.sql(primary, "SELECT pg_postmaster_start_time()") != started
+    assert "failover.paused" not in findings(cluster)
+    is_healthy(cluster)
+
+
 def survives(cluster, survivor):
     lost = cluster.others(survivor)
     keep_authority(cluster)
@@ -238,7 +298,7 @@ def survives(cluster, survivor):
 
 
 def serves(cluster):
-    words = f"host={cluster.vip} port=5000 user=ledger dbname=ledger connect_timeout=3"
+    words = f"host={cluster.vip} port={5000 if isinstance(cluster, InitialCluster) else 9999} user=ledger dbname=ledger connect_timeout=3"
     assert wait_for(lambda: ask(cluster, words, "CREATE TABLE t (); DROP TABLE t; SELECT 1") == "1", HANGS)
 
 
@@ -272,11 +332,12 @@ def the_primary_survives_and_new_hosts_join(cluster):
 
 STEPS = (emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_nothing,
          a_cancelled_commit_is_no_success_behind_a_partition, a_terminated_commit_is_reported_by_the_old_primary,
-         going_alone_ends_by_itself, no_failover_has_a_proof_after_going_alone,
-         a_copy_by_hand_keeps_what_only_the_old_primary_has, planned_changes_keep_unlogged_rows,
+         going_alone_ends_by_itself, going_alone_needs_only_one_other_host, no_failover_has_a_proof_after_going_alone,
+         a_copy_by_hand_keeps_what_only_the_old_primary_has, planned_changes_keep_unlogged_rows, an_update_keeps_unlogged_rows,
          a_standby_survives_and_the_others_return, the_primary_survives_and_new_hosts_join)
 
 
-@stories(servers=(kinds.PLAIN, STEPS), witness=(WITH_A_WITNESS, STEPS))
+@stories(servers=(kinds.PLAIN, STEPS), witness=(WITH_A_WITNESS, (the_witness_keeps_what_leads_to_its_commits, *STEPS)),
+         older=(kinds.OLDER, STEPS[-2:]))
 def test_no_loss(cluster, step):
     step(cluster)

@@ -54,6 +54,9 @@ def test_a_plain_patroni_is_in_use(cluster):
     assert wait_for(lambda: len([each for each in theirs.followers() if each]) == 2, HANGS, 1)
     theirs.sql(theirs.primary(), f"CREATE ROLE ledger LOGIN PASSWORD '{LEDGER_PASSWORD}'")
     theirs.sql(theirs.primary(), "CREATE DATABASE ledger OWNER ledger")
+    theirs.sql(theirs.primary(), "CREATE UNLOGGED TABLE cache AS SELECT 1")
+    for host in theirs.names:
+        theirs.sql(host, "ALTER SYSTEM SET archive_command = '/bin/true'")
     watch.make_tables(cluster)
     link(cluster)
 
@@ -71,6 +74,21 @@ def test_a_new_cluster_follows_it(cluster):
     has_caught_up(ours, theirs.node(theirs.primary()))
 
 
+def test_it_stops_where_any_standby_would_acknowledge(cluster):
+    primary = theirs.primary()
+    patronictl("edit-config", "--force", "-s", "synchronous_mode_strict=true")
+    for host in theirs.others(primary):
+        theirs.on(host, "systemctl", "stop", "patroni", seconds=90)
+    assert wait_for(lambda: theirs.sql(primary, "SHOW synchronous_standby_names") == "*", HANGS)
+    assert wait_for(lambda: theirs.sql(primary, "SELECT count(*) FROM pg_stat_replication") == "0", HANGS)
+    assert not wait_for(lambda: any(ours.followers()), 10)
+    assert "would acknowledge" in " ".join(pgmahout(ours, "status").said.split())
+    for host in theirs.others(primary):
+        theirs.on(host, "systemctl", "start", "patroni")
+    patronictl("edit-config", "--force", "-s", "synchronous_mode_strict=false")
+    has_caught_up(ours, theirs.node(primary))
+
+
 def test_it_takes_over_and_loses_no_row(cluster, tmp_path):
     with ledger(cluster, tmp_path, route="list") as client:
         patronictl("switchover", "--force")
@@ -80,7 +98,9 @@ def test_it_takes_over_and_loses_no_row(cluster, tmp_path):
         assert once_allowed(ours, "site", "promote", "--yes").code == REFUSED
         patronictl("pause", "--wait")
         theirs.on(primary, *AS_POSTGRES, f"{BINARIES}/pg_ctl", "stop", "-D", DATA, "-m", "fast")
-        assert "nothing was lost" in changed(ours, "site", "promote").said
+        said = " ".join(changed(ours, "site", "promote").said.split())
+        assert "nothing was lost" in said and "public.cache" in said, said
+        assert "/bin/true" not in ours.sql(ours.primary(), "SHOW archive_command")
         print(f"      clients waited {client.gap_since(client.receipts().begun):.1f} s at most")
     theirs.lab("kill", *theirs.names)
 

@@ -6,10 +6,10 @@ import time
 
 import pytest
 from backuplib.places import Place
-from failoverlib import lab, site, watch
+from failoverlib import lab, site, stacks, watch
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
 from failoverlib.operations import REFUSED, SILENCE, invalid, once_allowed, pgmahout
-from steps import changed, is_healthy
+from steps import ask, changed, is_healthy, keep_authority
 from two_sites import NORTH, SIX_HOSTS, SOUTH, Site, follows, kill_switchover, ledger, link, switchover_words
 
 pytestmark = pytest.mark.cluster(SIX_HOSTS)
@@ -205,6 +205,20 @@ def test_an_old_site_that_is_refused_stays_down(cluster):
     assert wait_for(lambda: leader.status()["site"]["role"] == "held down", HANGS)
     changed(leader, "site", "follow")
     follows(leader, follower)
+
+
+def test_a_rebuilt_first_site_takes_no_write_and_follows(cluster):
+    if north.primaries():
+        switch(north, south)
+        follows(north, south)
+    stacks.playbook(north, "playbooks/uninstall.yml", "-e", "destroy=north")
+    lab.play_site(north, "--skip-tags", "follow")
+    keep_authority(north)
+    words = f"user=ledger dbname=ledger port=5000 host={north.vip}"
+    assert "read-only transaction" in ask(north, words, "CREATE TABLE lost ()")
+    assert ask(north, f"{words},{south.vip} target_session_attrs=read-write", "SELECT count(*) FROM untouched") == "10000"
+    lab.play_site(north, "--tags", "follow")
+    follows(north, south)
 
 
 def test_a_drill_goes_there_and_back(cluster):

@@ -9,6 +9,7 @@ postgresql_locales: >-
 postgresql_os_user: postgres
 postgresql_pauses: []
 postgresql_pause_owners: []
+postgresql_read_only: false
 postgresql_ready: true
 postgresql_restart_primary: false
 postgresql_secure_logging: true

@@ -128,6 +128,29 @@ argument_specs:
         type: int
         default: 120
         description: How long to wait for a server that was started or restarted.
+      postgresql_read_only:
+        type: bool
+        default: false
+        description: The sessions of the applications' users begin read-only, because another site may lead.
+  read_only:
+    short_description: Let the sessions of the applications' users begin read-only, or no longer
+    options:
+      postgresql_cluster:
+        type: dict
+        required: true
+        description: The cluster's description as pgmahout renders it.
+      postgresql_layout:
+        type: dict
+        required: true
+        description: Paths and service names on this node.
+      postgresql_read_only:
+        type: bool
+        default: false
+        description: Whether they do.
+      postgresql_os_user:
+        type: str
+        default: postgres
+        description: Operating system user of the server.
   try:
     short_description: Validate the new configuration without starting PostgreSQL, and change nothing
     options:

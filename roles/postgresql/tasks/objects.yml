@@ -37,6 +37,10 @@
     label: "{{ item.name }}"
   no_log: "{{ postgresql_secure_logging }}"
 
+- name: Keep the applications from writing
+  ansible.builtin.include_tasks: read_only.yml
+  when: postgresql_read_only | bool
+
 - name: Make the roles members of their groups
   community.postgresql.postgresql_membership:
     groups: "{{ item.groups }}"

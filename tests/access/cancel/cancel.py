@@ -20,6 +20,7 @@ async def by_asyncpg():
 
 def by_psycopg():
     session = driver.connect("")
+    session.autocommit = True
     threading.Thread(target=lambda: (input(), session.cancel())).start()
     try:
         session.cursor().execute("SELECT pg_sleep(60)")

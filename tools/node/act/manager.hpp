@@ -40,6 +40,8 @@ struct Manager {
   /// Makes the commits of this primary wait for standbys, or stop waiting until some have caught
   /// up.
   Done (*wait_for_standbys)(const Context&, bool);
+  /// Whether the manager's own store tells every failover that no standby has the last commits.
+  bool (*counts_no_standby)(const Context&) = [](const Context& /*context*/) { return false; };
   /// Called before a restore promotes older data, while the manager is paused and all servers are
   /// down.
   Done (*forget_leaders)(const Context&);

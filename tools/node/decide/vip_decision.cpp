@@ -12,6 +12,10 @@ constexpr std::int64_t kElectionGraceMs = 20000;
 
 }  // namespace
 
+bool vip_is_missing(const VipQuestion& question) {
+  return question.is_survivor && !question.here && question.leads.value_or(false);
+}
+
 bool vip_was_left_behind(const VipQuestion& question) {
   return question.here && (!question.pgpool_runs || !question.leads.value_or(true));
 }

@@ -13,7 +13,11 @@ struct VipQuestion {
   std::optional<bool> leads;  ///< its watchdog is the leader; nothing: no answer
   std::int64_t ms = 0;        ///< for how long this state has lasted
   bool is_led = true;         ///< another watchdog leads; false during an election
+  bool is_survivor = false;   ///< a person has declared the other nodes lost
 };
+
+/// Whether the guard should add it. A watchdog that leads without a quorum does not.
+[[nodiscard]] bool vip_is_missing(const VipQuestion& question);
 
 /// Whether this node holds the virtual IP without being the leader. A killed Pgpool-II leaves the
 /// address behind, and the next leader brings up a second one.

@@ -1,7 +1,7 @@
 #include "controller/decide/changes/alone_proposal.hpp"
 
 #include "controller/decide/changes/preconditions.hpp"
-#include "model/entrance.hpp"
+#include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
@@ -19,7 +19,9 @@ model::Proposal propose_going_alone(const Evidence& evidence) {
       cluster.replication.standbys_lost == model::StandbysLost::degrade)
     proposal.nothing_to_do = "the inventory lets " + proposal.to + " commit alone";
   const auto others = evidence.nodes_where([](const Evidence& all, const model::Node& node) {
-    return &node != all.primary && all.cluster.confirms(node) && !all.is_silent(node);
+    // A manager that chooses the standbys itself has its list of them on the other hosts too.
+    return &node != all.primary && !all.is_silent(node) &&
+           (all.cluster.confirms(node) || model::traits_of(all.cluster).runs_server);
   });
   proposal.preconditions.push_back(holds_unless(
       "alone.known", std::ssize(others) >= needed ? "" : "too few of the other hosts answer"));
@@ -52,11 +54,6 @@ model::Proposal propose_survivor(const Evidence& evidence, const std::string& na
                     ", may serve beside it. Keep them off, or wipe them",
                 "new commits exist on one disk only, until site.yml has set up new hosts"}};
   require_kind("node.has_server", survivor, &model::Node::has_server, proposal);
-  if (model::pgpool_moves_vip(evidence.cluster))
-    proposal.notes.push_back(
-        "Pgpool-II brings the virtual IP up only with a quorum: until then, clients must connect "
-        "to " +
-        name + " itself");
   return proposal;
 }
 

@@ -47,7 +47,8 @@ model::Result<std::vector<std::string>> go_alone(const Context& context) {
   Alone alone{.node = context.self.name, .since = ports::timestamp(context.deadline.clock())};
   const auto told = announce_alone(context, alone);
   if (!told) return told;
-  if (std::ssize(*told) < context.cluster.replication.confirmations)
+  if (std::ssize(*told) < context.cluster.replication.confirmations &&
+      !context.manager.counts_no_standby(context))
     return decide::refuse("too few other nodes have stored that, and a failover would not know",
                           "bring another host back; its PostgreSQL need not run");
   auto done = check_still_primary(context);

@@ -142,6 +142,7 @@ const Manager& patroni_manager() {
                    const model::Node& /*node*/) { return Manager::Done{}; },
       .set_paused = patroni::set_paused,
       .wait_for_standbys = patroni::set_strict,
+      .counts_no_standby = patroni::lists_no_standby,
       .forget_leaders = patroni::forget_leaders,
       .reload = patroni::reload_service,
       .restart = patroni::restart_server,

@@ -230,6 +230,12 @@ model::Result<void> set_strict(const Context& context, bool strict) {
   return put_synchronous_names(context, false);
 }
 
+bool lists_no_standby(const Context& context) {
+  const auto sync = model::parse_json(read_key(context, "sync").value_or(Key{}).value);
+  return model::field<std::string>(sync, "leader", "") == context.self.name &&
+         model::field<std::string>(sync, "sync_standby", "").empty();
+}
+
 model::Result<void> set_paused(const Context& context, bool paused) {
   const auto live = patch_settings(context, {{"pause", paused}});
   if (!live) return std::unexpected(live.error());

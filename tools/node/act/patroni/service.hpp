@@ -46,6 +46,9 @@ void announce_switchover(const Context& context, const std::function<void()>& or
 /// Turns strict synchronous mode on or off. pgmahout-heal turns it on once standbys stream.
 [[nodiscard]] model::Result<void> set_strict(const Context& context, bool strict);
 
+/// Whether etcd has this node as the leader, and no synchronous standby. Only it has a vote then.
+[[nodiscard]] bool lists_no_standby(const Context& context);
+
 /// Pauses or resumes Patroni on all nodes.
 [[nodiscard]] model::Result<void> set_paused(const Context& context, bool paused);
 

@@ -2,6 +2,7 @@
 
 #include "node/act/network/vip.hpp"
 #include "node/act/pgpool/watchdog_view.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/decide/vip_decision.hpp"
 
 namespace pgmahout::act {
@@ -28,6 +29,7 @@ void VipWatch::poll() {
     if (!dropped) context_.log.error("{}", to_string(dropped.error()));
     left_behind_.restart();
   }
+  if (decide::vip_is_missing(question)) take_unless_held();
   if (here && !was_here_) {
     announcements_ = kAnnouncements;
     next_ = now() + kFirstPause;
@@ -38,12 +40,22 @@ void VipWatch::poll() {
 }
 
 decide::VipQuestion VipWatch::ask(bool here) const {
-  if (!here) return {};
+  const bool survives = is_survivor(context_);
+  if (!here && !survives) return {};
   const auto watchdog = ask_watchdog(within(context_, kVipLeaderQueryTimeout));
-  return {.here = true,
+  return {.here = here,
           .pgpool_runs = context_.pgpool.runs(),
           .leads = watchdog ? std::optional(watchdog->leader) : std::nullopt,
-          .is_led = !watchdog || leader_of(*watchdog, context_.cluster) != nullptr};
+          .is_led = !watchdog || leader_of(*watchdog, context_.cluster) != nullptr,
+          .is_survivor = survives};
+}
+
+void VipWatch::take_unless_held() const {
+  const Context bounded = within(context_, kVipChangeTimeout);
+  const auto holder = holder_of_vip(bounded);
+  if (holder && *holder) return;
+  if (const auto done = holder ? take_vip(bounded) : model::without_value(holder); !done)
+    context_.log.warn("{}", to_string(done.error()));
 }
 
 void VipWatch::announce_again() {

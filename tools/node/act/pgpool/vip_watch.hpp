@@ -18,6 +18,7 @@ class VipWatch {
 
  private:
   [[nodiscard]] decide::VipQuestion ask(bool here) const;
+  void take_unless_held() const;
   void announce_again();
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
