@@ -140,8 +140,11 @@ def test_drivers_get_no_success(pair, driver, fault, monkeypatch):
     where = {"PGHOST": "127.0.0.1", "PGPORT": str(pair.port), "PGUSER": "postgres", "PGDATABASE": "postgres", "PGPASSWORD": "none"}
     with subprocess.Popen(DRIVERS[driver], env=os.environ | where, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT) as program:
-        pair.wait_until(pair.waiting)
-        program.communicate("\n", timeout=20)
+        try:
+            pair.wait_until(pair.waiting)
+            print(program.communicate("\n", timeout=20)[0])
+        finally:
+            program.kill()
     # The driver has given up, and the server has not answered.
     assert (pair.waiting(), pair.rows()) == (1, 0)
     if fault != "down":

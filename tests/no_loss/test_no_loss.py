@@ -1,5 +1,6 @@
 """What administrators and applications do when commits hang. No row that a client saw committed goes missing in silence."""
 
+import re
 import subprocess
 import tempfile
 import time
@@ -184,14 +185,13 @@ def going_alone_needs_only_one_other_host(cluster):
     cluster.lab("kill", standby)
     third = rest or [cluster.witness]
     cluster.on(*third, "systemctl", "stop", *(("pgmahout-heal", cluster.unit) if rest else ("pgmahout-guard",)), seconds=90)
-    assert wait_for(lambda: pgmahout(cluster, "go-alone", "--yes").code == 0 and commits(cluster, primary, "DELETE FROM kept"), HANGS)
-    assert commits(cluster, primary, "INSERT INTO kept VALUES (1)")
+    go_alone(cluster, primary)
     cluster.lab("kill", primary, *third)
     cluster.lab("boot", standby, *third)
     time.sleep(2 * REFUSING)
     assert not cluster.primaries()
     cluster.lab("boot", primary)
-    assert rows(cluster) == "1"
+    assert rows(cluster) == "1000"
     ends_well(cluster)
 
 
@@ -233,6 +233,43 @@ def no_failover_has_a_proof_after_going_alone(cluster):
     cluster.lab("boot", primary)
     ends_well(cluster)
     assert history(cluster)[-1]["loss"] == "certain"
+
+
+@contextmanager
+def started_by_hand(cluster):
+    """A primary without the commit guard and without names, which has committed alone. It then loses power."""
+    primary, _ = prepared(cluster)
+    data, file = (cluster.sql(primary, f"SHOW {name}") for name in ("data_directory", "config_file"))
+    changed(cluster, "pause", "--reason", "a start by hand")
+    cluster.on(primary, "systemctl", "stop", "pgmahout-heal", "pgmahout-guard", cluster.unit, seconds=90)
+    cluster.on(primary, *AS_POSTGRES, f"{BIN}/pg_ctl", "start", "-D", data, "-l", "/tmp/by-hand.log", "-o",
+               f"-c config_file={file} -c shared_preload_libraries= -c synchronous_standby_names=")
+    changed(cluster, "resume")
+    with without_standbys(cluster, primary):
+        assert commits(cluster, primary, "INSERT INTO kept VALUES (1)")
+        yield primary
+        cluster.lab("kill", primary)
+
+
+def the_others_learn_of_a_server_that_was_started_by_hand(cluster):
+    with started_by_hand(cluster) as primary:
+        cluster.on(primary, "systemctl", "start", "pgmahout-heal")
+        assert wait_for(lambda: all(cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/alone.json"))), HANGS)
+    time.sleep(2 * REFUSING)
+    assert not cluster.primaries()
+    cluster.lab("boot", primary)
+    assert rows(cluster) == "1"
+    ends_well(cluster)
+
+
+def a_primary_that_nobody_watched_corrects_the_history(cluster):
+    with started_by_hand(cluster) as primary:
+        pass
+    assert rows(cluster) == "0"
+    cluster.lab("boot", primary)
+    ends_well(cluster)
+    assert history(cluster)[-1]["loss"] == "certain"
+    assert wait_for(lambda: re.search(r"^pgmahout_last_change_loss\S* [1-9]", pgmahout(cluster, "status", "--prometheus").said, re.M), HANGS)
 
 
 def a_copy_by_hand_keeps_what_only_the_old_primary_has(cluster):
@@ -338,6 +375,7 @@ STEPS = (emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_not
 
 
 @stories(servers=(kinds.PLAIN, STEPS), witness=(WITH_A_WITNESS, (the_witness_keeps_what_leads_to_its_commits, *STEPS)),
-         older=(kinds.OLDER, STEPS[-2:]))
+         older=(kinds.OLDER, (the_others_learn_of_a_server_that_was_started_by_hand, a_primary_that_nobody_watched_corrects_the_history,
+                              *STEPS[-2:])))
 def test_no_loss(cluster, step):
     step(cluster)

@@ -14,7 +14,7 @@ async def by_asyncpg():
     query.cancel()
     await asyncio.wait([query])
     # asyncpg keeps the server's error to itself, and takes the next query once that has come.
-    await session.execute("SELECT 1")
+    await asyncio.wait_for(session.execute("SELECT 1"), 10)
     print("57014")
 
 

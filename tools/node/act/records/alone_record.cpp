@@ -54,7 +54,9 @@ model::Result<void> remove_alone(const Context& context, const Alone& alone) {
 model::Lsn visible_commits(const Context& context) {
   const bool was_emptied =
       context.store.read(model::commit_guard::kPromiseRecord).value_or(std::nullopt) &&
-      context.server.data_file("postgresql.auto.conf").contains("synchronous_standby_names = ''");
+      (context.server.data_file("postgresql.auto.conf")
+           .contains("synchronous_standby_names = ''") ||
+       context.server.data_file("postmaster.opts").contains("synchronous_standby_names="));
   if (was_emptied || read_alone(context).value_or(Alone{}).node == context.self.name)
     return {std::numeric_limits<std::uint64_t>::max()};
   return recorded_visible(context);
