@@ -269,7 +269,8 @@ def a_primary_that_nobody_watched_corrects_the_history(cluster):
     cluster.lab("boot", primary)
     ends_well(cluster)
     assert history(cluster)[-1]["loss"] == "certain"
-    assert wait_for(lambda: re.search(r"^pgmahout_last_change_loss\S* [1-9]", pgmahout(cluster, "status", "--prometheus").said, re.M), HANGS)
+    metrics = ("cat", "/run/pgmahout-metrics/pgmahout.prom")
+    assert wait_for(lambda: re.search(r"^pgmahout_last_change_loss\S* 2", cluster.on(primary, *metrics), re.M), HANGS)
 
 
 def a_copy_by_hand_keeps_what_only_the_old_primary_has(cluster):
