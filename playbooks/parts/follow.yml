@@ -1,5 +1,5 @@
 ---
-# A new site is built and verified as any cluster, but read-only for applications. Only then are its empty data replaced.
+# A new site is built and verified as any cluster, but read-only for applications. Then its empty data are replaced.
 - name: Follow the other site
   hosts: postgres
   gather_facts: false

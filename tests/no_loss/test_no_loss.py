@@ -9,18 +9,20 @@ from pathlib import Path
 
 import pytest
 from failoverlib import kinds, lab
+from failoverlib.cases import WITHOUT_HAPROXY
 from failoverlib.cluster import AS_POSTGRES, HANGS, run, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.newer_packages import CLIENT, SERVER, Releases
 from failoverlib.operations import REFUSED, once_allowed, pgmahout
 from harness import stories
 from lablib.systems import SYSTEM
-from steps import ask, changed, is_healthy, keep_authority, refreshed
+from steps import ask, changed, clients_home, is_healthy, refreshed
 from third_host import WITH_A_WITNESS
 
 BIN = f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin"
 # Far longer than a commit that is acknowledged, or a failover that works.
 WAITING, REFUSING = 4, 20
+PGPOOL_ALONE = kinds.Kind(lambda: kinds.reference(WITHOUT_HAPROXY), kinds.deploy, "without-haproxy")
 
 
 def prepared(cluster):
@@ -242,6 +244,7 @@ def started_by_hand(cluster):
     data, file = (cluster.sql(primary, f"SHOW {name}") for name in ("data_directory", "config_file"))
     changed(cluster, "pause", "--reason", "a start by hand")
     cluster.on(primary, "systemctl", "stop", "pgmahout-heal", "pgmahout-guard", cluster.unit, seconds=90)
+    cluster.on(primary, "rm", f"{data}/standby.signal")
     cluster.on(primary, *AS_POSTGRES, f"{BIN}/pg_ctl", "start", "-D", data, "-l", "/tmp/by-hand.log", "-o",
                f"-c config_file={file} -c shared_preload_libraries= -c synchronous_standby_names=")
     changed(cluster, "resume")
@@ -324,7 +327,7 @@ def an_update_keeps_unlogged_rows(cluster):
 
 def survives(cluster, survivor):
     lost = cluster.others(survivor)
-    keep_authority(cluster)
+    clients_home(cluster).mkdir(exist_ok=True)
     cluster.sql(cluster.primary(), "INSERT INTO kept SELECT generate_series(1, 1000)")
     assert wait_for(lambda: cluster.sql(survivor, "SELECT count(*) FROM kept") == "1000", HANGS)
     assert once_allowed(cluster, "go-alone", "--survivor", survivor, "--yes").code == REFUSED
@@ -376,7 +379,7 @@ STEPS = (emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_not
 
 
 @stories(servers=(kinds.PLAIN, STEPS), witness=(WITH_A_WITNESS, (the_witness_keeps_what_leads_to_its_commits, *STEPS)),
-         older=(kinds.OLDER, (the_others_learn_of_a_server_that_was_started_by_hand, a_primary_that_nobody_watched_corrects_the_history,
+         pgpool_alone=(PGPOOL_ALONE, (the_others_learn_of_a_server_that_was_started_by_hand, a_primary_that_nobody_watched_corrects_the_history,
                               *STEPS[-2:])))
 def test_no_loss(cluster, step):
     step(cluster)
