@@ -72,7 +72,13 @@ model::Result<void> follow_primarys_word(const Context& context, const Alone& re
       own.server && own.server->receiving ? context.cluster.find(own.server->sender) : nullptr;
   if (sender == nullptr) return {};
   const auto primary = poll_server(context, *sender, kAloneInterval);
-  if (!primary.accepts_writes() || primary.server->knows_of_alone) return {};
+  if (!primary.accepts_writes()) return {};
+  // The WAL receiver of a former primary also runs for a moment before it is refused.
+  if (record.node == context.self.name && own.server->history != primary.server->history) return {};
+  if (primary.server->knows_of_alone)
+    return record.node == context.self.name
+               ? write_alone(context, {.node = sender->name, .since = record.since})
+               : model::Result<void>{};
   return remove_alone(context, record);
 }
 

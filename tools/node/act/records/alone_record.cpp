@@ -44,6 +44,12 @@ model::Result<void> write_alone(const Context& context, const Alone& alone) {
                                                            {"survivor", alone.is_survivor}})));
 }
 
+model::Result<void> note_alone_of_other(const Context& context, Alone alone) {
+  if (read_alone(context).value_or(Alone{}).node == context.self.name)
+    alone.node = context.self.name;
+  return write_alone(context, alone);
+}
+
 model::Result<void> remove_alone(const Context& context, const Alone& alone) {
   const auto text = context.store.read(kAloneRecord);
   if (!text || !*text || parse_alone(**text) != alone) return model::without_value(text);

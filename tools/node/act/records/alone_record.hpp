@@ -28,6 +28,10 @@ struct Alone {
 
 [[nodiscard]] model::Result<void> write_alone(const Context& context, const Alone& alone);
 
+/// Takes a primary's word. A former primary keeps its own name in the record, because its rejoin
+/// must still report what it has committed alone.
+[[nodiscard]] model::Result<void> note_alone_of_other(const Context& context, Alone alone);
+
 /// Unless another has taken its place.
 [[nodiscard]] model::Result<void> remove_alone(const Context& context, const Alone& alone);
 

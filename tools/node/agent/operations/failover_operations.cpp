@@ -114,7 +114,8 @@ model::Result<nlohmann::json> note_alone(const Request& request, const Session& 
   if (!node) return std::unexpected(node.error());
   const auto since = request.text("since");
   if (!since) return std::unexpected(since.error());
-  if (auto done = act::write_alone(session.context, {.node = *node, .since = *since}); !done)
+  if (auto done = act::note_alone_of_other(session.context, {.node = *node, .since = *since});
+      !done)
     return std::unexpected(done.error());
   return nlohmann::json::object();
 }
