@@ -8,12 +8,12 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from failoverlib import kinds, lab
+from failoverlib import kinds, lab, watch
 from failoverlib.cases import WITHOUT_HAPROXY
 from failoverlib.cluster import AS_POSTGRES, HANGS, run, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.newer_packages import CLIENT, SERVER, Releases
-from failoverlib.operations import REFUSED, once_allowed, pgmahout
+from failoverlib.operations import PGMAHOUT, REFUSED, once_allowed, pgmahout
 from harness import stories
 from lablib.systems import SYSTEM
 from steps import ask, changed, clients_home, is_healthy, refreshed
@@ -22,6 +22,8 @@ from third_host import WITH_A_WITNESS
 BIN = f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin"
 # Far longer than a commit that is acknowledged, or a failover that works.
 WAITING, REFUSING = 4, 20
+# A client also waits for the virtual IP and the proxy.
+FINDING_THE_PRIMARY = 4
 PGPOOL_ALONE = kinds.Kind(lambda: kinds.reference(WITHOUT_HAPROXY), kinds.deploy, "without-haproxy")
 
 
@@ -309,6 +311,32 @@ def planned_changes_keep_unlogged_rows(cluster):
     ends_well(cluster)
 
 
+def the_history_gives_no_gap_that_is_too_short(cluster):
+    """The target of a switchover loses power, at several moments."""
+    for number, seconds in enumerate((0.1, 0.6, 1.2)):
+        _, (target, *_) = prepared(cluster)
+        known = len(history(cluster))
+        with tempfile.TemporaryDirectory() as notes, watch.Watch(cluster, Path(notes), f"gap-{number}-{time.time():.0f}") as client:
+            assert wait_for(lambda: Path(notes, "receipts").exists() and client.writing_since(0, 1), HANGS)
+            words = cluster.argv("run", "--", PGMAHOUT, "switchover", "--to", target, "--yes", "-i", cluster.inventory)
+            with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as command:
+                next(line for line in command.stdout if re.match(r" *1\. ", line))
+                time.sleep(seconds)
+                cluster.lab("kill", target)
+                print(command.stdout.read())
+            ended = time.monotonic()
+            assert wait_for(lambda: client.writing_since(ended, 1), HANGS)
+            waited = client.receipts().longest().seconds
+        cluster.lab("boot", target)
+        is_healthy(cluster)
+        changes = history(cluster)[known:]
+        gaps = [each["gap_ms"] for each in changes]
+        print(f"      the client waited {waited:.1f} s; the history gives {gaps} ms")
+        assert len({each["timeline"] for each in changes}) == len(changes)
+        assert not gaps or None in gaps or sum(gaps) / 1000 + FINDING_THE_PRIMARY >= waited
+    ends_well(cluster)
+
+
 def an_update_keeps_unlogged_rows(cluster):
     primary, _ = prepared(cluster)
     cluster.sql(primary, "DROP TABLE kept; CREATE UNLOGGED TABLE kept AS SELECT generate_series(1, 1000)")
@@ -375,7 +403,7 @@ STEPS = (emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_not
          a_cancelled_commit_is_no_success_behind_a_partition, a_terminated_commit_is_reported_by_the_old_primary,
          going_alone_ends_by_itself, going_alone_needs_only_one_other_host, no_failover_has_a_proof_after_going_alone,
          a_copy_by_hand_keeps_what_only_the_old_primary_has, planned_changes_keep_unlogged_rows, an_update_keeps_unlogged_rows,
-         a_standby_survives_and_the_others_return, the_primary_survives_and_new_hosts_join)
+         the_history_gives_no_gap_that_is_too_short, a_standby_survives_and_the_others_return, the_primary_survives_and_new_hosts_join)
 
 
 @stories(servers=(kinds.PLAIN, STEPS), witness=(WITH_A_WITNESS, (the_witness_keeps_what_leads_to_its_commits, *STEPS)),
