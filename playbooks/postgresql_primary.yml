@@ -58,7 +58,7 @@
           {{ groups['postgres'] | map('extract', hostvars, 'cluster_state_probe') | rejectattr('paused', 'equalto', '')
           | map(attribute='pause_owner', default='') | list }}
         postgresql_units: "{{ cluster_state_probe.units }}"
-        postgresql_read_only: "{{ __new_site is not skipped }}"
+        postgresql_read_only: "{{ __new_site.dest is defined }}"
         postgresql_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         postgresql_lacks_packages: >-
           {{ ansible_check_mode
