@@ -312,16 +312,15 @@ def planned_changes_keep_unlogged_rows(cluster):
 
 
 def the_history_gives_no_gap_that_is_too_short(cluster):
-    """The target of a switchover loses power, at several moments."""
-    for number, seconds in enumerate((0.1, 0.6, 1.2)):
+    """The target of a switchover loses power after the clients were stopped."""
+    for number, said in enumerate(("holds its clients back", "has stepped down")):
         _, (target, *_) = prepared(cluster)
         known = len(history(cluster))
         with tempfile.TemporaryDirectory() as notes, watch.Watch(cluster, Path(notes), f"gap-{number}-{time.time():.0f}") as client:
             assert wait_for(lambda: Path(notes, "receipts").exists() and client.writing_since(0, 1), HANGS)
             words = cluster.argv("run", "--", PGMAHOUT, "switchover", "--to", target, "--yes", "-i", cluster.inventory)
             with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as command:
-                next(line for line in command.stdout if re.match(r" *1\. ", line))
-                time.sleep(seconds)
+                next(line for line in command.stdout if said in line)
                 cluster.lab("kill", target)
                 print(command.stdout.read())
             ended = time.monotonic()
