@@ -323,10 +323,11 @@ def the_history_gives_no_gap_that_is_too_short(cluster):
                 next(line for line in command.stdout if said in line)
                 cluster.lab("kill", target)
                 print(command.stdout.read())
+            # If it was promoted already, no failover has a proof while the old primary is stopped too.
+            cluster.lab("boot", target)
             ended = time.monotonic()
             assert wait_for(lambda: client.writing_since(ended, 1), HANGS)
             waited = client.receipts().longest().seconds
-        cluster.lab("boot", target)
         is_healthy(cluster)
         changes = history(cluster)[known:]
         gaps = [each["gap_ms"] for each in changes]
