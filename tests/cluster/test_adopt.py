@@ -103,7 +103,7 @@ CHANGED = {"archive_command", "archive_mode", "cluster_name", "listen_addresses"
            "restart_after_crash", "restore_command", "synchronous_standby_names", "tcp_keepalives_count",
            "tcp_keepalives_idle", "tcp_keepalives_interval", "tcp_user_timeout", "wal_log_hints",
            "wal_receiver_status_interval", "wal_receiver_timeout", "wal_retrieve_retry_interval", "wal_sender_timeout",
-           "primary_conninfo", "primary_slot_name"}
+           "primary_conninfo", "primary_slot_name", "shared_preload_libraries", "wal_compression"}
 
 
 class Adoption:
@@ -195,6 +195,7 @@ class Adoption:
         changed = {name for name in now if now[name] != self.parameters.get(name)} - CHANGED
         told = {name: [self.parameters.get(name), now[name]] for name in changed}
         assert not changed, f"changed: {json.dumps(told)}"
+        assert now["shared_preload_libraries"] == self.parameters["shared_preload_libraries"] + ", /usr/libexec/pgmahout/commit_guard.so"
         beside = self.cluster.on("postgres1", "pg_lsclusters", "-h").splitlines()
         assert any(line.split()[:4] == ["15", "other", "5433", "online"] for line in beside), f"now there is {beside}"
         for role, password, port in (("old", "Old-password-1", "9999"), ("untold", "Nobody-tells-it-1", "5432")):
