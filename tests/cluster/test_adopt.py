@@ -196,6 +196,7 @@ class Adoption:
         told = {name: [self.parameters.get(name), now[name]] for name in changed}
         assert not changed, f"changed: {json.dumps(told)}"
         assert now["shared_preload_libraries"] == self.parameters["shared_preload_libraries"] + ", /usr/libexec/pgmahout/commit_guard.so"
+        assert now["wal_compression"] == "lz4"
         beside = self.cluster.on("postgres1", "pg_lsclusters", "-h").splitlines()
         assert any(line.split()[:4] == ["15", "other", "5433", "online"] for line in beside), f"now there is {beside}"
         for role, password, port in (("old", "Old-password-1", "9999"), ("untold", "Nobody-tells-it-1", "5432")):
