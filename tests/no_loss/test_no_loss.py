@@ -245,9 +245,12 @@ def started_by_hand(cluster):
     primary, _ = prepared(cluster)
     data, file = (cluster.sql(primary, f"SHOW {name}") for name in ("data_directory", "config_file"))
     changed(cluster, "pause", "--reason", "a start by hand")
-    cluster.on(primary, "systemctl", "stop", "pgmahout-heal", "pgmahout-guard", cluster.unit, seconds=90)
-    cluster.on(primary, "rm", f"{data}/standby.signal")
-    cluster.on(primary, *AS_POSTGRES, f"{BIN}/pg_ctl", "start", "-D", data, "-l", "/tmp/by-hand.log", "-o",
+    cluster.on(primary, "systemctl", "stop", "pgmahout-heal", "pgmahout-guard")
+    # A paused Patroni leaves the server alone, and keeps the leader's key for it.
+    if cluster.stack != "patroni":
+        cluster.on(primary, "systemctl", "stop", cluster.unit, seconds=90)
+        cluster.on(primary, "rm", f"{data}/standby.signal")
+    cluster.on(primary, *AS_POSTGRES, f"{BIN}/pg_ctl", "restart", "-D", data, "-l", "/tmp/by-hand.log", "-o",
                f"-c config_file={file} -c shared_preload_libraries= -c synchronous_standby_names=")
     changed(cluster, "resume")
     with without_standbys(cluster, primary):
@@ -270,6 +273,7 @@ def the_others_learn_of_a_server_that_was_started_by_hand(cluster):
 def a_primary_that_nobody_watched_corrects_the_history(cluster):
     with started_by_hand(cluster) as primary:
         pass
+    successor_among_stopped_standbys(cluster)
     assert rows(cluster) == "0"
     cluster.lab("boot", primary)
     ends_well(cluster)
@@ -399,15 +403,15 @@ def the_primary_survives_and_new_hosts_join(cluster):
     assert rows(cluster) == "1000"
 
 
+BY_HAND = (the_others_learn_of_a_server_that_was_started_by_hand, a_primary_that_nobody_watched_corrects_the_history)
 STEPS = (emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_nothing,
          a_cancelled_commit_is_no_success_behind_a_partition, a_terminated_commit_is_reported_by_the_old_primary,
          going_alone_ends_by_itself, going_alone_needs_only_one_other_host, no_failover_has_a_proof_after_going_alone,
          a_copy_by_hand_keeps_what_only_the_old_primary_has, planned_changes_keep_unlogged_rows, an_update_keeps_unlogged_rows,
-         the_history_gives_no_gap_that_is_too_short, a_standby_survives_and_the_others_return, the_primary_survives_and_new_hosts_join)
+         the_history_gives_no_gap_that_is_too_short, *BY_HAND, a_standby_survives_and_the_others_return, the_primary_survives_and_new_hosts_join)
 
 
 @stories(servers=(kinds.PLAIN, STEPS), witness=(WITH_A_WITNESS, (the_witness_keeps_what_leads_to_its_commits, *STEPS)),
-         pgpool_alone=(PGPOOL_ALONE, (the_others_learn_of_a_server_that_was_started_by_hand, a_primary_that_nobody_watched_corrects_the_history,
-                              *STEPS[-2:])))
+         pgpool_alone=(PGPOOL_ALONE, STEPS[-4:]))
 def test_no_loss(cluster, step):
     step(cluster)
