@@ -262,7 +262,8 @@ def started_by_hand(cluster):
 def the_others_learn_of_a_server_that_was_started_by_hand(cluster):
     with started_by_hand(cluster) as primary:
         cluster.on(primary, "systemctl", "start", "pgmahout-heal")
-        assert wait_for(lambda: all(cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/alone.json"))), HANGS)
+        told = cluster.servers if cluster.stack == "patroni" else cluster.names  # Patroni's witness has no part in a proof
+        assert wait_for(lambda: all(cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/alone.json"), told)), HANGS)
     time.sleep(2 * REFUSING)
     assert not cluster.primaries()
     cluster.lab("boot", primary)

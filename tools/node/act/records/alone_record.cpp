@@ -25,6 +25,16 @@ model::Lsn recorded_visible(const Context& context) {
   return {model::leading_number<std::uint64_t>(text.value_or("")).value_or(0)};
 }
 
+// A primary without the commit guard may have been lost before pgmahout-heal saw its empty names.
+bool has_broken_promise(const Context& context, const char* file, std::string_view sign) {
+  return context.store.read(model::commit_guard::kPromiseRecord).value_or(std::nullopt) &&
+         context.server.data_file(file).contains(sign);
+}
+
+bool was_started_without_names(const Context& context) {
+  return has_broken_promise(context, "postmaster.opts", "synchronous_standby_names=");
+}
+
 }  // namespace
 
 std::optional<Alone> read_alone(const Context& context) {
@@ -56,13 +66,18 @@ model::Result<void> remove_alone(const Context& context, const Alone& alone) {
   return model::without_value(context.store.remove_if(kAloneRecord, **text));
 }
 
-// A primary without the commit guard may have been lost before pgmahout-heal saw its empty names.
+model::Result<void> note_start_without_names(const Context& context) {
+  if (!was_started_without_names(context) ||
+      read_alone(context).value_or(Alone{}).node == context.self.name)
+    return {};
+  return write_alone(
+      context, {.node = context.self.name, .since = ports::timestamp(context.deadline.clock())});
+}
+
 model::Lsn visible_commits(const Context& context) {
   const bool was_emptied =
-      context.store.read(model::commit_guard::kPromiseRecord).value_or(std::nullopt) &&
-      (context.server.data_file("postgresql.auto.conf")
-           .contains("synchronous_standby_names = ''") ||
-       context.server.data_file("postmaster.opts").contains("synchronous_standby_names="));
+      was_started_without_names(context) ||
+      has_broken_promise(context, "postgresql.auto.conf", "synchronous_standby_names = ''");
   if (was_emptied || read_alone(context).value_or(Alone{}).node == context.self.name)
     return {std::numeric_limits<std::uint64_t>::max()};
   return recorded_visible(context);

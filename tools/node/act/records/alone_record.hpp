@@ -35,6 +35,10 @@ struct Alone {
 /// Unless another has taken its place.
 [[nodiscard]] model::Result<void> remove_alone(const Context& context, const Alone& alone);
 
+/// Records a primary as alone whose last command line set the names. The next start overwrites that
+/// sign.
+[[nodiscard]] model::Result<void> note_start_without_names(const Context& context);
+
 /// Up to where this node's commits were visible to clients while it was primary, whether a standby
 /// had them or not.
 [[nodiscard]] model::Lsn visible_commits(const Context& context);
