@@ -16,10 +16,8 @@ module Pgmahout
   # The inventory names the key and the host keys in this directory.
   ACCESS = "#{ROOT}/.vagrant/pgmahout"
   SYSTEMS = {
-    "debian12" => { box: "debian/bookworm64", package: "deb", emulated_cpu: "qemu64", settings: {} },
-    "almalinux9" => { box: "almalinux/9", package: "rpm", emulated_cpu: "Nehalem",
-                      settings: { pgmahout_repository: "pgdg", pgmahout_postgresql_version: 17,
-                                  pgmahout_pgpool_version: "4.7" } }
+    "debian12" => { box: "debian/bookworm64", package: "deb", emulated_cpu: "qemu64" },
+    "almalinux9" => { box: "almalinux/9", package: "rpm", emulated_cpu: "Nehalem" }
   }.freeze
   SYSTEM = SYSTEMS.fetch(ENV.fetch("PGMAHOUT_OS", "debian12")) do |name|
     abort "PGMAHOUT_OS is #{name}; known are #{SYSTEMS.keys.join(' and ')}."
@@ -140,7 +138,6 @@ Vagrant.configure("2") do |config|
         ansible.playbook = "site.yml"
         ansible.inventory_path = "inventories/vagrant"
         ansible.config_file = "ansible.cfg"
-        ansible.extra_vars = Pgmahout::SYSTEM[:settings] if Pgmahout::SYSTEM[:settings].any?
         ansible.limit = "all,localhost" # "all" would skip the plays on the controller
         ansible.compatibility_mode = "2.0"
         ansible.host_key_checking = true

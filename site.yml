@@ -7,6 +7,9 @@
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: playbooks/facts.yml
 
+- name: Connected clients
+  ansible.builtin.import_playbook: playbooks/parts/clients.yml
+
 - name: Preflight
   ansible.builtin.import_playbook: playbooks/preflight.yml
 

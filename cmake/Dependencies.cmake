@@ -1,5 +1,5 @@
-# Every library is the distribution's. libssh, libpq, libcurl and OpenSSL are linked dynamically. yaml-cpp and
-# libidn are linked statically, fmt and spdlog are one source each (fmt.cpp, spdlog.cpp), and CLI11,
+# Every library is the distribution's. libssh, libpq, libcurl, libcrypt and OpenSSL are linked dynamically.
+# yaml-cpp and libidn are linked statically, fmt and spdlog are one source each (fmt.cpp, spdlog.cpp), and CLI11,
 # nlohmann-json and mustache are headers only, because their shared libraries are missing or change their
 # names between Debian 12, Debian 13 and Ubuntu 24.04, and one package shall run on all three.
 find_package(PkgConfig REQUIRED)
@@ -24,5 +24,5 @@ target_compile_definitions(pgmahout_dependencies INTERFACE SPDLOG_FMT_EXTERNAL
   SPDLOG_COMPILED_LIB
   YAML_CPP_STATIC_DEFINE)
 target_link_libraries(pgmahout_dependencies INTERFACE
-  PkgConfig::LIBSSH PkgConfig::LIBPQ OpenSSL::Crypto Threads::Threads
+  PkgConfig::LIBSSH PkgConfig::LIBPQ OpenSSL::Crypto crypt Threads::Threads
   nlohmann_json::nlohmann_json CLI11::CLI11 ${YAML_CPP_STATIC} ${IDN_STATIC})

@@ -2,7 +2,9 @@
 # file can be missing or out of step with the code on the machine that renders.
 set(PGMAHOUT_TEMPLATES_CPP ${CMAKE_BINARY_DIR}/generated/embedded_templates.cpp)
 file(GLOB PGMAHOUT_TEMPLATES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/templates/*.mustache
-     ${CMAKE_SOURCE_DIR}/templates/monitoring/*)
+     ${CMAKE_SOURCE_DIR}/templates/monitoring/*.*)
+# The roles and pgmahout-heal run the same query.
+set(rights ${CMAKE_SOURCE_DIR}/roles/postgresql/files/rights.sql)
 # The status page carries the manual's runbooks, because an outage may include the way to the manual.
 find_program(MARKDOWN_PY markdown_py REQUIRED)
 set(runbooks ${CMAKE_BINARY_DIR}/generated/runbooks.html)
@@ -13,15 +15,16 @@ add_custom_command(
 add_custom_command(
   OUTPUT ${PGMAHOUT_TEMPLATES_CPP}
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${PGMAHOUT_TEMPLATES_CPP}
-          -DSOURCE_DIR=${CMAKE_SOURCE_DIR}/templates -DRUNBOOKS=${runbooks}
+          -DSOURCE_DIR=${CMAKE_SOURCE_DIR}/templates -DRUNBOOKS=${runbooks} -DRIGHTS=${rights}
           -P ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
-  DEPENDS ${PGMAHOUT_TEMPLATES} ${runbooks} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
+  DEPENDS ${PGMAHOUT_TEMPLATES} ${rights} ${runbooks} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
   COMMENT "Embedding the templates")
 
 # Embeds the scripts of controller/observe/embedded_scripts.hpp. One contains the node check of the roles.
 set(PGMAHOUT_SCRIPTS_CPP ${CMAKE_BINARY_DIR}/generated/embedded_scripts.cpp)
 set(obstacles ${CMAKE_SOURCE_DIR}/roles/cluster_state/module_utils/pgmahout_obstacles.py)
-file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/tools/controller/scripts/*.sh)
+file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/tools/controller/scripts/*.sh
+     ${CMAKE_SOURCE_DIR}/roles/cluster_facts/files/describe_host)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${obstacles} ${scripts})
 file(READ ${obstacles} obstacles_text)
 set(functions "")

@@ -37,7 +37,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
 set(CPACK_OBJDUMP_EXECUTABLE ${CMAKE_OBJDUMP})
 set(CPACK_PGMAHOUT_PROGRAMS ${CMAKE_BINARY_DIR}/tools/pgmahout ${CMAKE_BINARY_DIR}/tools/on_node)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
-  "libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64")
+  "libssh-4 (>= 0.9) | libssh-4t64, libpq5 (>= 13), libssl3 | libssl3t64, libcurl4 | libcurl4t64, libcrypt1")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
   "${CPACK_DEBIAN_PACKAGE_DEPENDS}, libmicrohttpd12 (>= 0.9.71) | libmicrohttpd12t64, libseccomp2 (>= 2.5)")
 # Only recommended, because Ansible may be installed by other means. Older versions have too old an ansible-core.

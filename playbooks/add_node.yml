@@ -11,6 +11,9 @@
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
+- name: Connected clients
+  ansible.builtin.import_playbook: parts/clients.yml
+
 - name: Check the tags
   ansible.builtin.import_playbook: parts/same_tags.yml
 

@@ -5,6 +5,9 @@
 - name: Gather facts, render the files and probe the servers
   ansible.builtin.import_playbook: facts.yml
 
+- name: Connected clients
+  ansible.builtin.import_playbook: parts/clients.yml
+
 - name: Check that the change is small
   hosts: postgres
   gather_facts: false

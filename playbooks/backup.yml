@@ -48,6 +48,10 @@
         backup_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"
         backup_archive_directory: "{{ cluster_facts_result.msg.cluster.postgresql.archive_directory }}"
         backup_test_directory: "{{ cluster_facts_result.msg.cluster.backup.test_directory | default('') }}"
+        backup_directory: "{{ cluster_facts_node.repository | default('') }}"
+        backup_hands_over: >-
+          {{ '/var/lib/pgmahout/own_repository' in cluster_state_probe.files
+          and backup_directory not in cluster_state_probe.files }}
         backup_files_known: "{{ cluster_state_files_known }}"
         backup_units: "{{ cluster_state_probe.units }}"
         backup_primary: "{{ cluster_state_primary }}"

@@ -7,6 +7,9 @@
   vars:
     pgmahout_converting: true
 
+- name: Connected clients
+  ansible.builtin.import_playbook: parts/clients.yml
+
 - name: Check that the cluster can be converted
   hosts: postgres
   gather_facts: false

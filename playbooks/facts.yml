@@ -92,13 +92,14 @@
         cluster_state_files: >-
           {{ cluster_facts_result.msg.hosts[inventory_hostname].files | map(attribute='destination') | list
           + cluster_facts_extension_packages | list
+          + [cluster_facts_result.msg.hosts[inventory_hostname].node.repository | default('')] | select | list
           + [cluster_facts_result.msg.hosts[inventory_hostname].layout.postgres_home ~ '/.ssh',
           cluster_facts_result.msg.cluster.postgresql.data_directory | dirname,
           cluster_facts_result.msg.cluster.postgresql.archive_directory,
           cluster_facts_result.msg.hosts[inventory_hostname].layout.state,
           '/etc/systemd/logind.conf.d/pgmahout.conf', '/var/cache/pgmahout/package.sha256', '/usr/bin/pgmahout',
           '/etc/pgmahout/converting', '/var/lib/pgmahout/upgrade.json', '/var/lib/pgmahout/witness.json',
-          '/var/lib/pgmahout/new_site',
+          '/var/lib/pgmahout/new_site', '/var/lib/pgmahout/own_repository',
           '/etc/pgmahout/internal_ports.nft', '/etc/systemd/system/pgmahout-internal-ports.service'] }}
         cluster_state_units:
           - systemd-logind.service

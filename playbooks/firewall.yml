@@ -32,7 +32,11 @@
         firewall_internal_udp_ports: "{{ cluster_state_seen.ports.internal_udp }}"
         firewall_clients: "{{ cluster_state_seen.ports.clients | default([]) }}"
         firewall_watched_tcp_ports: "{{ cluster_state_seen.ports.watched_tcp }}"
-        firewall_watchers: "{{ cluster_facts_result.msg.cluster.monitoring.network | default('') }}"
+        firewall_watchers: >-
+          {{ cluster_facts_result.msg.cluster.monitoring.network | default('') }},
+          {{ (groups['monitoring'] | default([]) | map('extract', hostvars) | map(attribute='ansible_host', default='')
+          | list + groups['monitoring'] | default([])) | select('match', '[0-9.]+$|[0-9a-f]*:[0-9a-f:]+$')
+          | join(',') }}
         # A node may send from the virtual IP while it holds it.
         firewall_members: >-
           {{ cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list

@@ -11,7 +11,7 @@
         packages_postgresql_version: "{{ cluster_facts_postgresql_version }}"
         packages_pgpool_version: "{{ cluster_facts_pgpool_version }}"
         packages_stack: "{{ cluster_facts_stack | default('pgpool') }}"
-        packages_repository: "{{ pgmahout_repository | default('pgdg') }}"
+        packages_repository: "{{ cluster_facts_result.msg.cluster.repository }}"
         packages_further: "{{ cluster_facts_further_packages }}"
         packages_installed: "{{ cluster_state_probe.packages }}"
   post_tasks:

@@ -27,6 +27,9 @@
   vars:
     pgmahout_leaving: "{{ node }}"
 
+- name: Connected clients
+  ansible.builtin.import_playbook: parts/clients.yml
+
 - name: Check the tags
   ansible.builtin.import_playbook: parts/same_tags.yml
 

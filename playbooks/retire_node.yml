@@ -30,6 +30,15 @@
   any_errors_fatal: true
   become: true
   tasks:
+    - name: Check that the backups do not lie on the node
+      ansible.builtin.assert:
+        that: cluster_facts_node.repository is not defined
+        fail_msg: >-
+          Nothing was changed. The backups lie on {{ inventory_hostname }}. Name another place, such as
+          pgmahout_backup_target: ssh://NODE{{ cluster_facts_node.repository | default('') | dirname }} with a node that
+          stays, and run site.yml, which moves them.
+        quiet: true
+
     - name: Detach the node
       ansible.builtin.import_role:
         name: membership

@@ -17,6 +17,10 @@
         tools_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         tools_units: "{{ cluster_state_probe.units }}"
         tools_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
+        tools_former_vip: >-
+          {{ cluster_state_probe.deployed.vip | default('')
+          if cluster_state_probe.deployed.vip | default('') not in [cluster_facts_result.msg.cluster.vip]
+          + cluster_facts_result.msg.cluster.nodes | map(attribute='address') | list else '' }}
         tools_package: "{{ pgmahout_package | default('') }}"
         # Nodes set up by early versions have the controller's package.
         tools_installed_version: >-

@@ -26,7 +26,7 @@
         packages_postgresql_version: "{{ upgrade_record.to | string }}"
         packages_pgpool_version: "{{ cluster_facts_pgpool_version }}"
         packages_stack: "{{ cluster_facts_stack }}"
-        packages_repository: "{{ pgmahout_repository | default('pgdg') }}"
+        packages_repository: "{{ cluster_facts_result.msg.cluster.repository }}"
         packages_further: >-
           {{ upgrade_packages + upgrade_result.msg.hosts[inventory_hostname].layout.extension_packages | default([]) }}
         packages_installed: "{{ cluster_state_probe.packages }}"

@@ -32,7 +32,8 @@ VARIABLES = {
     "pgmahout_postgresql_data_directory": DATA, "pgmahout_postgresql_archive_directory": "/var/lib/postgresql/archive",
     "pgmahout_haproxy": True, "pgmahout_pgbouncer": True, "pgmahout_pgpool_version": PGPOOL,
     "pgmahout_synchronous": "off", "pgmahout_durability": "preferred", "pgmahout_num_init_children": 4,
-    "pgmahout_failover_profile": "fast", "pgmahout_superuser_from_network": False,
+    "pgmahout_failover_profile": "fast", "pgmahout_tls": "offered", "pgmahout_pgpool_networks": "", "pgmahout_backup_target": "none",
+    "pgmahout_monitoring": "off", "pgmahout_pgbouncer_users": ", ".join(ROLES),
     "pgmahout_postgresql_settings": {"fsync": "off"},
     "pgmahout_users": [{"name": name, "password": PASSWORD, "attributes": its} for name, its in ROLES.items()],
     **{f"pgmahout_{name}": f"the0{name}0of0this0test".replace("_", "0") for name in (
@@ -130,15 +131,20 @@ class Node:
         for role in ROLES:
             make(role, *signed)
 
-    def _install(self, variables):
-        """Returns what `pgmahout render` has told site.yml."""
+    def render(self, variables):
+        """None leaves a setting out."""
         hosts = {name: {"ansible_host": address} for name, address in NODES.items()}
-        self.file("inventory.yml").write_text(json.dumps({"postgres": {"hosts": hosts, "vars": self.variables | variables}}))
+        named = {name: value for name, value in (self.variables | variables).items() if value is not None}
+        self.file("inventory.yml").write_text(json.dumps({"postgres": {"hosts": hosts, "vars": named}}))
         self.file("facts.json").write_text(json.dumps({name: {
             "os_family": "debian", "os_version": "12", "memory_mb": 1024, "interface": "lo",
             "ssh_host_keys": ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHnotARealKey"]} for name in hosts}))
-        done = run(self.build / "tools/pgmahout", "render", "-i", self.file("inventory.yml"), "--facts", self.file("facts.json"),
+        return run(self.build / "tools/pgmahout", "render", "-i", self.file("inventory.yml"), "--facts", self.file("facts.json"),
                    "--host", "node1", "--json")
+
+    def _install(self, variables):
+        """Returns what `pgmahout render` has told site.yml."""
+        done = self.render(variables)
         self.rendered = json.loads(done.stdout)
         for file in self.rendered["hosts"]["node1"]["files"]:
             place, text = Path(file["destination"]), file["content"]
@@ -204,8 +210,9 @@ class Node:
                    "-F", "/etc/pgpool2/pcp.conf", "-a", "/etc/pgpool2/pool_hba.conf")
         self.sql("RELOAD", "-h", "/run/pgmahout-pooler", "-p", "6432", "-U", "pgbouncer")
         for port in PROXIED:
-            wait_until(lambda: not self.refusal(NODES["node1"], port, "pgpool", "postgres",
-                                                password=VARIABLES["pgmahout_pgpool_password"]), f"the probe passes at {port}")
+            role, password = (Path("/etc/pgmahout/pgbouncer_login").read_text().replace('"', "").split() if port == 6432
+                              else ("pgpool", VARIABLES["pgmahout_pgpool_password"]))
+            wait_until(lambda: not self.refusal(NODES["node1"], port, role, "postgres", password=password), f"the probe passes at {port}")
         return said
 
     def connect(self, client, port, user, database="shop", *, password=PASSWORD, certified=False, **more):

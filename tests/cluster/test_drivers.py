@@ -15,11 +15,11 @@ from driverlib import ports
 from driverlib.clients import DRIVERS, PLAIN, WORKPLACE, Client, build, expect_writes, printed, running
 from driverlib.faults import FAULTS
 from failoverlib import kinds
-from failoverlib.cluster import AS_INIT_WRITES, HANGS, LEDGER_PASSWORD, Cluster, run, wait_for
+from failoverlib.cluster import DEFAULT_POOLS, HANGS, LEDGER_PASSWORD, Cluster, run, wait_for
 from steps import is_healthy
 
 # Small machines have pools that fill quickly.
-SETTINGS = AS_INIT_WRITES + "pgmahout_memory_mb: 2048\n"
+SETTINGS = DEFAULT_POOLS + "pgmahout_memory_mb: 2048\n"
 # How long a driver with its defaults is waited for.
 PATIENCE = 20.0
 READERS_PAUSE = 600

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 from failoverlib import kinds, lab
-from failoverlib.cluster import REFERENCE, ROOT, Cluster, Failed
+from failoverlib.cluster import ROOT, Cluster, Failed
 from failoverlib.operations import pgmahout
 from failoverlib.site import CHANGED
 from harness import stories
@@ -222,7 +222,7 @@ def five_from_bare_hosts(site: Site) -> None:
     site.play_changing_nothing()
 
 
-AS_COMMITTED = kinds.Kind(lambda: Cluster("lab", REFERENCE))
+AS_COMMITTED = kinds.Kind(lambda: Cluster("lab", ROOT / "inventories/lab"))
 FIVE = kinds.Kind(lambda: Cluster("five", ROOT / "tests/lab/inventories/five"))
 
 

@@ -265,7 +265,8 @@ def test_the_command_that_removes_a_restore_names_one_directory(pgmahout, nodes)
 
 def test_the_original_of_a_copy_may_have_names_for_addresses(pgmahout, nodes):
     original = nodes.folder / "original.yml"
-    original.write_text(INVENTORY.replace("192.0.2.1,", "localhost,").replace("192.0.2.", "127.0.0."), encoding="utf-8")
+    without_backups = INVENTORY.replace("  vars:\n", "  vars:\n    pgmahout_backup_target: none\n")
+    original.write_text(without_backups.replace("192.0.2.1,", "localhost,").replace("192.0.2.", "127.0.0."), encoding="utf-8")
     assert "the original has no backups" in run(pgmahout, "copy", "--from", original, "--yes", "-i", nodes.inventory)[1]
 
 
@@ -298,11 +299,11 @@ def test_playbook_passes_on_resolved_variables_and_shows_no_secret(pgmahout, nod
 
 
 @pytest.mark.parametrize("words, code, said", (
-    ("", INVALID, "pgmahout_vip: is not set"), ("-i rest.yml", FAILED, "cannot connect"),
-    ("-e pgmahout_vip=192.0.2.100", FAILED, "cannot connect"),
+    ("", INVALID, "pgmahout_network is not set"), ("-i rest.yml", FAILED, "cannot connect"),
+    ("-e pgmahout_network=192.0.2.0/24", FAILED, "cannot connect"),
     ("-i rest.yml -e pgmahout_vip=192.0.2.1", INVALID, "is the address of n1")))
 def test_bootstrap_takes_several_inventories_as_ansible_does(pgmahout, where, words, code, said):
     _, hosts = where(CLOSED)
-    hosts.write_text(hosts.read_text("utf-8").replace("    pgmahout_vip: 192.0.2.100\n", ""), encoding="utf-8")
-    hosts.with_name("rest.yml").write_text("postgres: {vars: {pgmahout_vip: 192.0.2.100}}\n", encoding="utf-8")
+    hosts.write_text(hosts.read_text("utf-8").replace("    pgmahout_network: 192.0.2.0/24\n", ""), encoding="utf-8")
+    hosts.with_name("rest.yml").write_text("postgres: {vars: {pgmahout_network: 192.0.2.0/24}}\n", encoding="utf-8")
     expect_end(run(pgmahout, "bootstrap", "--yes", *SITE, "-i", hosts, *words.split(), cwd=hosts.parent), code, said)

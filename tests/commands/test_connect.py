@@ -110,7 +110,8 @@ def test_no_file_is_overwritten(typed, tmp_path):
     assert (tmp_path / "ca.crt").read_text() == "mine"
 
 
-@pytest.mark.parametrize("words, said", [(("--pooled",), "no PgBouncer"), (("-U", "postgres"), "sudo -u postgres psql"),
+@pytest.mark.parametrize("words, said", [(("--pooled", "-e", "pgmahout_pgbouncer=false"), "no PgBouncer"),
+                                         (("--pooled", "-U", "stranger"), "does not admit stranger"), (("-U", "postgres"), "sudo -u postgres psql"),
                                          (("-U", "stranger", "--with-password"), "does not have the password of stranger")])
 def test_what_cannot_work_is_refused(typed, words, said):
     assert said in typed("connection-string", *words, code=REFUSED)

@@ -7,6 +7,7 @@ import pytest
 
 HERE = Path(__file__).resolve().parent
 TOOLS = HERE.parents[1] / "tools"
+PRELOAD = TOOLS / "node/programs/preload"
 MUTANTS = {
     "a stranger acknowledges": ('SetConfigOption("synchronous_standby_names", "", kOfReload, kAboveAll);', "", "any and name"),
     "any address will do": (" || !is_client_at(address)", "", "another and host"),
@@ -23,9 +24,10 @@ MUTANTS = {
 @pytest.mark.parametrize("name", MUTANTS)
 def test_mutant_is_caught(name, here):
     old, new, tests = MUTANTS[name]
-    source = (TOOLS / "node/programs/preload/commit_guard.cpp").read_text()
+    source = (PRELOAD / "commit_guard.cpp").read_text()
     assert source.count(old) == 1
-    subprocess.run(["g++", "-std=c++23", "-shared", "-fPIC", "-fno-exceptions", "-I", TOOLS / "core", "-o", here / "mutant.so", "-x", "c++", "-"],
+    subprocess.run(["g++", "-std=c++23", "-shared", "-fPIC", "-fno-exceptions", "-I", TOOLS / "core", "-I", PRELOAD, "-o", here / "mutant.so",
+                    PRELOAD / "pooled_sessions.cpp", "-x", "c++", "-"],
                    input=source.replace(old, new), text=True, check=True)
     done = subprocess.run([sys.executable, "-m", "pytest", HERE / "test_commit_guard.py", "--library", here / "mutant.so", "-k",
                            tests], capture_output=True, text=True, check=False)

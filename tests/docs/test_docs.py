@@ -44,9 +44,12 @@ def test_init_cautions_unless_a_suite_has_passed(pgmahout, here, stack):
         made = json.loads(said(pgmahout, "init", here / system, "--system", system, "--stack", stack, "--json",
                                "--nodes", "a=10.0.0.1,b=10.0.0.2,c=10.0.0.3", "--vip", "10.0.0.9"))
         if not re.search("untested|experimental", " ".join(made["warnings"])):
-            versions = (here / system / "group_vars/postgres/versions.yml").read_text("utf-8")
-            assert "pgmahout_repository: distribution" in versions
-            written.add((system, str(made["postgresql_version"]), *re.findall(r'pgpool_version: "(.*)"', versions)))
+            facts = here / f"{system}.json"
+            facts.write_text(json.dumps(dict.fromkeys("abc", {"description": f"system debian {system.removeprefix('debian')}"})))
+            cluster = json.loads(said(pgmahout, "inventory", "-i", here / system, "--facts", facts, "--vault-password-file",
+                                      here / system / ".vault-password"))
+            assert cluster["repository"] == "distribution" and int(cluster["postgresql"]["version"]) == int(made["postgresql_version"])
+            written.add((system, str(made["postgresql_version"]), *([cluster["pgpool"]["version"]] if stack == "pgpool" else [])))
     passed = {(each["nodes"].replace("testing", "14").replace(" ", "").lower(), each["postgresql"],
                *re.findall(r"Pgpool-II (.*)", each["manager"])) for each in platform_table.platforms()
               if each["last_run"] not in ("failed", "never run") and each["source"] == "its own" and each["manager"].lower().startswith(stack)}

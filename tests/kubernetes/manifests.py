@@ -35,6 +35,7 @@ def lab_inventory(directory, settings):
     """inventories/lab with further settings, one in each line of zz.yml from the second on."""
     inventory = shutil.copytree(ROOT / "inventories/lab", directory / "inventory")
     lines = [f"{key}: {json.dumps(value, ensure_ascii=False)}\n".replace("\u2028", "\\u2028") for key, value in settings.items()]
+    (inventory / "group_vars/postgres/pods.yml").write_text("pgmahout_kubernetes_networks: 10.42.0.0/16\npgmahout_postgresql_version: 15\n")
     (inventory / "group_vars/postgres/zz.yml").write_text("---\n" + "".join(lines))
     return inventory
 

@@ -28,7 +28,7 @@ def test_the_objects_say_what_the_inventory_says(rendered):
     assert server["shared_preload_libraries"] == ["pg_stat_statements", "auto_explain"]
     assert "shared_preload_libraries" not in server["parameters"]
     assert [" ".join(rule.split()) for rule in server["pg_hba"]] == [
-        'host "a b" app 10.9.0.0/16 md5', "host all all 10.42.0.0/16 scram-sha-256",
+        "hostnossl all all all reject", 'host "a b" app 10.9.0.0/16 md5', "host all all 10.42.0.0/16 scram-sha-256",
         "host all all 10.0.0.0/24 scram-sha-256", "host all all all reject"]
     assert cluster["managed"]["roles"][-1] == {"name": "app", "login": True, "createdb": True, "inherit": False, "inRoles": ["on", "pg_monitor"],
                                                "passwordSecret": {"name": "my-shop-role-app"}}
@@ -162,7 +162,7 @@ def test_what_the_operator_would_refuse_is_refused_at_its_line(pgmahout, here, k
 
 @pytest.mark.parametrize("settings, words, code, message", (
     ({PARAMETERS: {"shared_bufers": "1GB"}}, (), INVALID, "does not know the parameter shared_bufers"),
-    ({}, ("--replica",), INVALID, "pgmahout_kubernetes_networks: a replica needs it"),
+    ({"pgmahout_kubernetes_networks": ""}, (), INVALID, "anybody could log in from anywhere"),
     ({"pgmahout_superuser": "root", "pgmahout_kubernetes_networks": "10.42.0.0/16"}, ("--replica",), INVALID, "superuser is postgres"),
     ({}, ("--json",), USAGE, "--out DIR")))
 def test_further_refusals(pgmahout, here, settings, words, code, message):

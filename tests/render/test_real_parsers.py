@@ -398,7 +398,7 @@ def test_archive_script(world):
           "not the same" in done.stderr, done.stderr)
     same("archive: and the old one is as it was", (archive / "SEG1").read_bytes(), kept)
     same("archive: a missing source", run([script, str(world.top / "none"), "SEG2"]).returncode, 1)
-    same("archive: wrong arguments", run([script]).returncode, 1)
+    same("archive: wrong arguments", run([script, "one"]).returncode, 1)
     check("archive: nothing of failures is left",
           sorted(file.name for file in archive.glob("*SEG*")) == ["SEG1"],
           str(list(archive.iterdir())))
@@ -454,6 +454,21 @@ def test_archive_bounded(world):
     check("archive: the oldest make room on a small disk",
           done.returncode == 0 and 16 <= len(kept) < 33 and kept[:-2] == names[-len(kept) + 2:]
           and kept[-2:] == ["00000002.history", "Dump.sql"], f"{done.returncode} {kept} {done.stderr!r}")
+
+
+@pytest.mark.parametrize("disk, dropped", (("64m", False), ("8m", True)))
+def test_archive_drops_queued_wal_last(world, disk, dropped):
+    """Twenty segments that the backups have, then forty that they lack. The archive's own limit is four."""
+    script = world.top / "small_archive"
+    script.write_text(re.sub(r"(?m)^most=\S+", "most=1024", world.path("/etc/pgmahout/archive_wal").read_text()))
+    source = world.top / "a segment"
+    source.write_bytes(os.urandom(256 << 10))
+    inner = """mount -t tmpfs -o size=$4 tmpfs "$1" && cd "$1" && for number in $(seq 10 69); do
+                 [ $number != 30 ] || mkdir waiting; sh "$2" "$3" 0000000100000000000000$number || exit
+               done; sh "$2"; ls | grep -c ^0; ls waiting | grep -c ^0; ls waiting | grep -c dropped"""
+    done = run(["unshare", "--mount", "--propagation", "private", "sh", "-c", inner, "sh", str(world.top / "arch ive"), str(script), str(source), disk])
+    kept, queued, is_noted = map(int, done.stdout.split())
+    assert (kept - queued <= 4, queued < 40, bool(is_noted)) == (True, dropped, dropped), done.stdout
 
 
 def test_archive_killed(world):

@@ -24,7 +24,7 @@ FREE = ("settings",)
 # Not every cluster has them: of a server in use, of HAProxy, of backups, of monitoring.
 NOT_ALWAYS = ("adopt", "instance", "proxy", "pooler", "entrance", "other_networks", "brake_ms",
               "backup", "trial", "archive_timeout", "monitoring", "prometheus_port",
-              "alertmanager_port", "alertmanager_peer_port")
+              "alertmanager_port", "alertmanager_peer_port", "superuser_from_network", "shares_sessions", "for_nodes_only")
 # pgmahout runs these where no node answers: the schema, the words, the exit code.
 COMMANDS = (
     ("cluster", ("inventory",), OK),

@@ -14,10 +14,12 @@ from two_sites import NORTH, SIX_HOSTS, SOUTH, Site, has_caught_up, ledger, link
 pytestmark = pytest.mark.cluster(SIX_HOSTS)
 theirs, ours = Site(NORTH), Site(SOUTH)
 BINARIES = f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin"
+CERTIFICATE = "/etc/ssl/certs/ssl-cert-snakeoil.pem"
 DATA = "/var/lib/postgresql/theirs"
 INSTALL = f"""mkdir -p /etc/postgresql-common && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf
 apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy -o Dpkg::Options::=--force-confold install \\
   postgresql-{SYSTEM.postgresql} patroni python3-etcd etcd-server ssl-cert"""
+FOLLOWERS = "FROM pg_stat_replication WHERE usename <> 'replicator'"
 ETCD = f"ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\nETCD_ADVERTISE_CLIENT_URLS=http://{NORTH[0].address}:2379\n"
 RULES = ["local all all trust", "local replication all trust", "host replication replicator 10.0.0.0/24 scram-sha-256",
          "host all all 10.0.0.0/24 scram-sha-256"]
@@ -35,7 +37,7 @@ def configure(node, first_rules=()):
             "authentication": {"superuser": {"username": "postgres", "password": "Theirs-1"},
                                "replication": {"username": "replicator", "password": "Theirs-2"}},
             "parameters": {"unix_socket_directories": "/run/postgresql", "ssl": "on",
-                           "ssl_cert_file": "/etc/ssl/certs/ssl-cert-snakeoil.pem",
+                           "ssl_cert_file": CERTIFICATE,
                            "ssl_key_file": "/etc/ssl/private/ssl-cert-snakeoil.key"},
             "pg_hba": [*first_rules, *RULES]}}).encode())
 
@@ -63,6 +65,9 @@ def test_a_plain_patroni_is_in_use(cluster):
 
 def test_a_new_cluster_follows_it(cluster):
     ours.describe("--migrates-from", ",".join(node.address for node in NORTH))
+    assert "pgmahout_migrates_from_ca" in pgmahout(ours, "site", "admit").said
+    with (ours.inventory / "group_vars/postgres/other_site.yml").open("a") as file:
+        print("pgmahout_migrates_from_ca:", json.dumps("\n".join(theirs.on(host, "cat", CERTIFICATE) for host in theirs.names)), file=file)
     admitted = pgmahout(ours, "site", "admit")
     assert admitted.code == 0, admitted.said
     theirs.put(theirs.primary(), "/tmp/admit.sql", admitted.said.encode())
@@ -72,6 +77,20 @@ def test_a_new_cluster_follows_it(cluster):
         theirs.on(node.name, "systemctl", "reload", "patroni")
     lab.play_site(ours)
     has_caught_up(ours, theirs.node(theirs.primary()))
+
+
+def test_it_follows_no_server_with_another_certificate(cluster):
+    primary = theirs.primary()
+
+    def present(script):
+        theirs.on(primary, "sh", "-ec", script)
+        theirs.sql(primary, "SELECT pg_reload_conf(), pg_sleep(1)")
+        theirs.sql(primary, f"SELECT pg_terminate_backend(pid) {FOLLOWERS}")
+
+    present(f"cp {CERTIFICATE} /tmp/kept; openssl req -x509 -key /etc/ssl/private/ssl-cert-snakeoil.key -subj /CN=stranger -out {CERTIFICATE}")
+    assert not wait_for(lambda: theirs.sql(primary, f"SELECT count(*) {FOLLOWERS}") != "0", 15)
+    present(f"cp /tmp/kept {CERTIFICATE}")
+    has_caught_up(ours, theirs.node(primary))
 
 
 def test_it_stops_where_any_standby_would_acknowledge(cluster):

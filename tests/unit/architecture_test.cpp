@@ -179,7 +179,7 @@ const std::vector<Rooms>& layers_of_act() {
       {"expiring_notes", "journal", "local_wal", "outside_senders", "long_work", "network",
        "troubles"},
       {"manager"},
-      {"login_keeper", "pooler", "process", "records", "reload", "sorting"},
+      {"login_keeper", "pooler", "process", "records", "reload", "rights_keeper", "sorting"},
       {"fence"},
       {"witness_state"},
       {"ask_nodes"},

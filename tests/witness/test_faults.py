@@ -106,11 +106,14 @@ def test_three_hosts_that_are_all_apart_come_together_again(play):
 def test_a_killed_pgpool_leaves_no_memory_behind(play):
     """Three leftovers would fill the witness's memory."""
     def scenario(trial):
-        def segments():
-            return {row.split()[1] for row in trial.cluster.on(THIRD, "cat", "/proc/sysvipc/shm").splitlines()[1:]}
+        def makers():
+            """Of the segments that the host and Pgpool-II see."""
+            listed = trial.cluster.try_on(THIRD, "sh", "-ec", "cat /proc/sysvipc/shm; "
+                                          "nsenter -i -t $(systemctl show -P MainPID pgpool2) cat /proc/sysvipc/shm")
+            return {row.split()[4] for row in (listed or "").splitlines()} - {"cpid"}
 
-        before = segments()
+        before = makers()
         trial.fault("its Pgpool-II is killed", lambda: trial.cluster.on(THIRD, "systemctl", "kill", "-s", "KILL", "pgpool2"))
-        assert wait_for(lambda: segments() - before, HANGS)
-        assert before and before.isdisjoint(segments())
+        assert wait_for(lambda: makers() - before, HANGS)
+        assert before and before.isdisjoint(makers())
     play(scenario)

@@ -13,6 +13,14 @@ argument_specs:
         type: str
         default: ""
         description: Where test restores put their copy of the data. If empty, beside the data.
+      backup_directory:
+        type: str
+        default: ""
+        description: The repository, if it lies on this node.
+      backup_hands_over:
+        type: bool
+        default: false
+        description: Whether this node has backups that belong elsewhere now.
       backup_layout:
         type: dict
         required: true

@@ -1,4 +1,20 @@
 ---
+- name: Move this node's backups into the new repository
+  ansible.builtin.command:
+    argv: ["{{ backup_layout.libexec }}/backup", hand-over]
+    chdir: /
+  become: true
+  become_user: "{{ backup_os_user }}"
+  register: backup_moved
+  changed_when: true
+  failed_when: false
+  when: backup_hands_over | bool
+
+- name: Say which backups stay behind
+  ansible.builtin.debug:
+    msg: "{{ backup_moved.stderr }}"
+  when: backup_moved.rc | default(1) == 0 and 'warning' in backup_moved.stderr
+
 # The primary creates the stanza; the other nodes only check it.
 - name: Prepare the backup repository for the cluster
   ansible.builtin.command:
@@ -9,7 +25,9 @@
   register: backup_prepared
   changed_when: true
   failed_when: false # the old options are restored before the run fails
-  when: inventory_hostname == backup_primary
+  when:
+    - inventory_hostname == backup_primary
+    - __backup_complaints | length == 0
 
 - name: Check that every node can reach the repository
   ansible.builtin.command:

@@ -2,6 +2,30 @@
 - name: Keep pgBackRest at one version
   ansible.builtin.import_tasks: version.yml
 
+- name: Note whether this node hands its backups over
+  ansible.builtin.set_fact:
+    __backup_leaves: "{{ backup_hands_over | bool }}"
+
+# The WAL queues up meanwhile.
+- name: Keep the new repository empty until it has the backups of the node
+  ansible.builtin.systemd:
+    name: "{{ item }}"
+    state: stopped
+  loop: ["{{ __backup_timer }}", "{{ backup_layout.backup_service }}.service", "{{ __backup_unit }}"]
+  when:
+    - __backup_moves | bool
+    - __backup_state.load | default('') == 'loaded'
+
+- name: Create the directory of the repository
+  ansible.builtin.file:
+    path: "{{ backup_directory }}"
+    state: directory
+    follow: false
+    owner: "{{ backup_os_user }}"
+    group: "{{ backup_os_user }}"
+    mode: "0700"
+  when: backup_directory | length > 0
+
 - name: Copy the backup configuration
   ansible.builtin.include_role:
     name: rendered_files
@@ -32,7 +56,7 @@
   ansible.builtin.include_tasks: prove.yml
   when:
     - >-
-      backup_has_news | default(false) or not __backup_runs | bool
+      backup_has_news | default(false) or not __backup_runs | bool or __backup_moves | bool
       or (__backup_has_second | bool and __backup_second_state.file | default('') != 'enabled')
     - not ansible_check_mode
 

@@ -8,12 +8,16 @@ __backup_answer: command="{{ backup_layout.libexec }}/backup answer"
 __backup_complaints: >-
   {%- set said = [] -%}
   {%- for node in ansible_play_hosts -%}
-  {%- for name in ['backup_prepared', 'backup_reached'] if (hostvars[node][name] | default({})).rc | default(0) != 0 -%}
+  {%- for name in ['backup_moved', 'backup_prepared', 'backup_reached']
+  if (hostvars[node][name] | default({})).rc | default(0) != 0 -%}
   {%- set result = hostvars[node][name] -%}
   {%- set _ = said.append((result.stderr | default(result.msg, true)).split(' error: ', 1) | last) -%}
   {%- endfor -%}
   {%- endfor -%}
   {{- said -}}
+__backup_moves: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__backup_leaves', 'defined')
+  | selectattr('__backup_leaves') | list | length > 0 }}
 __backup_has_second: >-
   {{ backup_manifest | selectattr('destination', 'search', '-second[.]timer$') | list | length > 0 }}
 __backup_second_units:

@@ -72,7 +72,7 @@
   become: false
 
 # The files also hold private keys, which must not leave the node.
-- name: Read the certificates of the servers, and the size of the disk
+- name: Read the certificates of the servers, the size of the disk, and what the defaults depend on
   ansible.builtin.command:
     argv:
       - sh
@@ -88,9 +88,12 @@
         place=$2
         until test -e "$place"; do place=$(dirname "$place"); done
         timeout 20 df --output=size --block-size=1G "$place" | tr -dc 0-9
+        echo '|'
+        sh -s
       - certificates
       - /etc/pgmahout
       - "{{ cluster_facts_settings.pgmahout_postgresql_data_directory | default(__cluster_facts_usual_home, true) }}"
+    stdin: "{{ lookup('ansible.builtin.file', 'describe_host') }}"
   register: __cluster_facts_certificates
   changed_when: false
   check_mode: false
@@ -111,6 +114,7 @@
       in_use: "{{ __cluster_facts_certificates.stdout is match('in use') }}"
       postgresql_certificate: "{{ __cluster_facts_certificates.stdout.split('|')[1] | trim }}"
       pgpool_certificate: "{{ __cluster_facts_certificates.stdout.split('|')[2] | trim }}"
+      description: "{{ __cluster_facts_certificates.stdout.split('|', 4)[4] }}"
       settings: "{{ cluster_facts_settings }}"
     cluster_facts_binary: "{{ __cluster_facts_binary }}"
   no_log: true # the settings hold secrets

@@ -66,3 +66,21 @@ argument_specs:
         type: dict
         required: true
         description: The cluster, as C(pgmahout render --json) describes it.
+  clients:
+    short_description: Refuse a run that would shut out a connected client
+    description:
+      - To be played after C(main).
+    options:
+      cluster_state_cluster:
+        type: dict
+        required: true
+        description: The cluster, as C(pgmahout render --json) describes it.
+      cluster_state_layout:
+        type: dict
+        required: true
+        description: The node's paths, as C(pgmahout render --json) describes them.
+      cluster_state_users:
+        type: list
+        elements: dict
+        required: true
+        description: The users, as C(pgmahout render --json) describes them.

@@ -1,4 +1,5 @@
 ---
+__cluster_state_running: "{{ cluster_state_probe.deployed or cluster_state_cluster }}"
 __cluster_state_own_units:
   - "{{ cluster_state_layout.postgresql_service }}"
   - "{{ cluster_state_layout.pgpool_service }}"

@@ -77,7 +77,7 @@ argument_specs:
       firewall_watchers:
         type: str
         default: ""
-        description: Network (CIDR) that may reach the monitoring ports, besides the members.
+        description: Hosts and networks, with commas, that may reach the monitoring ports beside the members.
       firewall_nftables_table:
         type: str
         default: inet filter

@@ -5,8 +5,8 @@ __firewall_nft_family: "{{ 'ip6' if ':' in firewall_network else 'ip' }}"
 # Each rule is a protocol, a port and a source: "tcp 5432 10.0.0.0/24".
 __firewall_ssh_rules: "{{ ['tcp'] | product([firewall_ssh_port], firewall_nodes) | map('join', ' ') | list }}"
 __firewall_networks: "{{ [firewall_network] + firewall_other_networks }}"
-__firewall_watching: >-
-  {{ [firewall_watchers] + (firewall_nodes if [firewall_watchers] != __firewall_networks else []) }}
+__firewall_watchers: "{{ firewall_watchers.split(',') | map('trim') | select | list }}"
+__firewall_watching: "{{ __firewall_watchers + firewall_nodes }}"
 __firewall_wanted: >-
   {{ ((['tcp'] | product(firewall_tcp_ports, __firewall_networks) | list
   + ['udp'] | product(firewall_udp_ports, __firewall_networks) | list
@@ -34,9 +34,6 @@ __firewall_input_chains: >-
   {%- endif -%}
   {%- endfor -%}
   {{- found -}}
-__firewall_watched: >-
-  {{ 'ip6' if ':' in firewall_watchers else 'ip' }} saddr {{ firewall_watchers }} tcp dport {{ '{' }} {{
-  firewall_watched_tcp_ports | join(', ') }} {{ '}' }} accept
 __firewall_nftables_file: /etc/nftables.d/pgmahout.nft
 __firewall_internal_file: /etc/pgmahout/internal_ports.nft
 __firewall_internal_unit_file: /etc/systemd/system/pgmahout-internal-ports.service
@@ -63,7 +60,9 @@ __firewall_internal_rules: |
   {% endfor %}
       tcp dport {{ each.port }} reject with tcp reset
   {% endfor %}
-      {{ __firewall_watched ~ '; ' if firewall_watched_tcp_ports | length > 0 else '' -}}
+  {% for network, port in __firewall_watchers | product(firewall_watched_tcp_ports) %}
+      {{ 'ip6' if ':' in network else 'ip' }} saddr {{ network }} tcp dport {{ port }} accept
+  {% endfor %}
       tcp dport { {{ (firewall_internal_tcp_ports + firewall_watched_tcp_ports) | join(', ') }} } reject with tcp reset
       {{ 'udp dport { ' ~ firewall_internal_udp_ports | join(', ') ~ ' } reject'
         if firewall_internal_udp_ports | length > 0 else '' }}

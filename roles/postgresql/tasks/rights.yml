@@ -15,7 +15,12 @@
     argv: >-
       {{ __postgresql_script + ["--dbname=dbname='" ~ item | replace(__postgresql_backslash, __postgresql_backslash * 2)
       | replace("'", __postgresql_backslash ~ "'") ~ "'"] }}
-    stdin: "{{ lookup('ansible.builtin.file', 'rights.sql') }}"
+    stdin: |
+      SELECT statement FROM (
+      {{ lookup('ansible.builtin.file', 'rights.sql') }}) AS statements ORDER BY 1;
+      \if :runs
+      \gexec
+      \endif
     chdir: /
   become: true
   become_user: "{{ postgresql_os_user }}"

@@ -11,6 +11,10 @@ argument_specs:
   look:
     short_description: Check that the node package exists and can run, and set C(tools_needs) to its dependencies
     options:
+      tools_former_vip:
+        type: str
+        default: ""
+        description: A virtual IP that the cluster no longer has, and that is taken down.
       tools_package:
         type: str
         default: ""

@@ -50,3 +50,11 @@
 
 - name: Install the files that all other roles need
   ansible.builtin.import_tasks: files.yml
+
+# The new sudoers rules let no service raise or remove it.
+- name: Take down the former VIP
+  ansible.builtin.command:
+    argv: [ip, -statistics, address, flush, to, "{{ tools_former_vip }}"]
+  register: __tools_flushed
+  changed_when: "'Deleting' in __tools_flushed.stdout"
+  when: tools_former_vip | length > 0

@@ -106,8 +106,11 @@
     name: firewall
   vars:
     firewall_kind: none
-    firewall_network: "{{ watcher_cluster.monitoring.network }}"
+    firewall_network: "{{ watcher_cluster.network }}"
     firewall_watchers: "{{ watcher_cluster.monitoring.network }}"
+    firewall_clients:
+      - port: "{{ watcher_said.msg.ports.prometheus }}"
+        networks: "{{ watcher_said.msg.page.networks }}"
     firewall_watched_tcp_ports: ["{{ watcher_said.msg.ports.prometheus }}", "{{ watcher_said.msg.ports.alertmanager }}"]
     firewall_members: "{{ watcher_cluster.nodes | map(attribute='address') | list + __watcher_addresses }}"
     firewall_internal_tcp_ports: ["{{ watcher_said.msg.ports.alertmanager_peers }}"]
@@ -128,7 +131,11 @@
 
 - name: Wait until Prometheus scrapes every node
   ansible.builtin.uri:
-    url: 'http://127.0.0.1:{{ watcher_said.msg.ports.prometheus }}/api/v1/query?query=up{job="pgmahout"}'
+    url: 'https://127.0.0.1:{{ watcher_said.msg.ports.prometheus }}/api/v1/query?query=up{job="pgmahout"}'
+    url_username: "{{ watcher_said.msg.page.user }}"
+    url_password: "{{ watcher_said.msg.page.password }}"
+    force_basic_auth: true
+    validate_certs: false # it is this host's own port
   register: __watcher_seen
   until: __watcher_silent | length == 0
   retries: 30
@@ -141,7 +148,7 @@
     that: __watcher_silent | length == 0
     fail_msg: >-
       The Prometheus of {{ inventory_hostname }} gets no metrics from {{ __watcher_silent | join(', ') }}. The nodes
-      accept only pgmahout_monitoring_network, which is {{ watcher_cluster.monitoring.network }}; this host's address is
-      {{ watcher_address }}.
+      accept only the addresses of the group monitoring, and pgmahout_monitoring_network.
+      Add {{ watcher_address }} there.
     quiet: true
   when: not ansible_check_mode

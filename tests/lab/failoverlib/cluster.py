@@ -23,7 +23,7 @@ from lablib.systems import SYSTEM
 ROOT = Path(__file__).resolve().parents[3]
 LAB = ROOT / "tests/lab/lab"
 LEDGER = ROOT / "tests/lab/ledger"
-REFERENCE = ROOT / "inventories/lab"
+REFERENCE = ROOT / "tests/lab/reference"
 # Of the lab in which the suites run, one at a time. The inventory's parent directory is theirs too.
 NAME = "tests"
 INVENTORY = ROOT / "build/lab" / NAME
@@ -310,11 +310,10 @@ pgmahout_synchronous_confirmations: {confirmations}
 pgmahout_users: [{{name: ledger, password: {password}}}]
 pgmahout_databases: [{{name: ledger, owner: ledger}}]
 """
-# The settings of Pgpool-II that pgmahout init writes; the lab's inventory is older.
-AS_INIT_WRITES = """pgmahout_num_init_children: 0
+# The reference inventory has other pools.
+DEFAULT_POOLS = """pgmahout_num_init_children: 0
 pgmahout_max_pool: 1
 pgmahout_balance_reads: false
-pgmahout_pgpool_settings: {reserved_connections: 1}
 """
 
 

@@ -24,10 +24,9 @@ OTHER_SERVER = f"pgmahout_repository: none\npgmahout_postgresql_version: {SYSTEM
 
 
 def open_all_ports(inventory: Path) -> None:
-    """`init` keeps clients off a Pgpool-II or a PgBouncer with a known defect. The lab tests those too."""
-    ports = inventory / "group_vars/postgres/ports.yml"
-    ports.write_text(ports.read_text(encoding="utf-8").replace("\npgmahout_pgpool_networks: none", "")
-                     .replace("pgmahout_pgbouncer: false", "pgmahout_pgbouncer: true"), encoding="utf-8")
+    """The defaults keep clients off a Pgpool-II or a PgBouncer with a known defect. The lab tests those too."""
+    of_pgpool = "" if STACK == "patroni" else 'pgmahout_pgpool_networks: ""\n'
+    (inventory / "group_vars/postgres/x_ports.yml").write_text(f"pgmahout_pgbouncer: true\n{of_pgpool}", encoding="utf-8")
 
 
 class InitialCluster(Cluster):
@@ -40,6 +39,7 @@ class InitialCluster(Cluster):
             self.nodes = tuple(Node(node.name, address, node.number) for node, address in zip(self.nodes, addresses))
         self.ledger_options = ("--encrypted",)
         self.init(PGMAHOUT, "--system", SYSTEM.base.replace("testing", "debian14"), "--stack", STACK, *options)
+        self.write("x_accepted", "pgmahout_accept_backups_on_nodes: true\npgmahout_accept_no_alerts: true\n")
         self.write("zz_lab_settings", settings)
 
     def init(self, program: Path, *options: str) -> None:

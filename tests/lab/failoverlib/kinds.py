@@ -46,7 +46,7 @@ class Kind:
 
 
 def reference(more: str = "", hosts: int = 3) -> Cluster:
-    """inventories/lab, which is older than `init`. Each commit is confirmed by so many that the loss of two of five hosts
+    """tests/lab/reference, which opens what the defaults close. Each commit is confirmed by so many that the loss of two of five hosts
     still proves that nothing is lost."""
     shutil.copytree(REFERENCE, INVENTORY)
     cluster = Cluster(NAME, INVENTORY, hosts)
@@ -64,7 +64,7 @@ def addresses_only(hosts: int = 3, **variables: str) -> Cluster:
 
 
 INITIAL = Kind(lambda: InitialCluster(settings=BACKUPS), deploy_with_backups, "initial")
-PLAIN = Kind(InitialCluster, deploy, "plain")  # without backups
+PLAIN = Kind(lambda: InitialCluster(settings="pgmahout_backup_target: none\n"), deploy, "plain")
 OLDER = Kind(reference, deploy, "older")
 BARE = Kind(reference)
 UNKNOWN = Kind(addresses_only)

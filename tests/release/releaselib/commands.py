@@ -88,7 +88,7 @@ def _setting(kind: str, default: str) -> Fact:
         kind = "one of"
     if default == "(required)":
         fact["required"] = True
-    elif re.fullmatch(r"`.*`|\S+", default):  # what others tell in words is held by the stored inventories
+    elif re.fullmatch(r"`[^`]*`|\S+", default):  # what others tell in words is held by the stored inventories
         fact["default"] = default.strip("`")
     return {"takes": kind, **fact}
 

@@ -4,7 +4,10 @@ import re
 import subprocess
 import sys
 from pathlib import Path
+from textwrap import indent
 from typing import Any
+
+from .inventories import FORMER_DEFAULTS
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "commands"))
 
@@ -14,7 +17,7 @@ Talk = dict[str, Any]  # the node, its request, the lines of its answer, and whe
 Outcome = dict[str, Any]  # how a command ended, what it printed, and the operations that it asked for
 
 # Addresses of the network that tests/clone makes; standins.Cluster leads them to its own door.
-INVENTORY = """postgres:
+INVENTORY = "all:\n  vars:\n" + indent(FORMER_DEFAULTS.read_text("utf-8").removeprefix("---\n"), "    ") + """postgres:
   vars:
     ansible_user: nobody
     pgmahout_network: 10.97.0.0/24

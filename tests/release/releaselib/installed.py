@@ -13,6 +13,10 @@ INVENTORY = """postgres:
   vars:
     pgmahout_network: 192.0.2.0/24
     pgmahout_vip: 192.0.2.100
+    pgmahout_postgresql_version: 15
+    pgmahout_pgpool_version: "4.3"
+    pgmahout_repository: pgdg
+    pgmahout_failover_profile: balanced
     pgmahout_postgres_password: a-password-of-nobody-1
     pgmahout_replication_password: a-password-of-nobody-2
     pgmahout_pgpool_password: a-password-of-nobody-3

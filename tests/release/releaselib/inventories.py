@@ -3,12 +3,14 @@ import json
 import os
 import shutil
 import subprocess
+import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from .likeness import differences
 
+FORMER_DEFAULTS = Path(__file__).resolve().parents[1] / "former_defaults.yml"
 # The options of `pgmahout init`, by the name of the inventory that it creates.
 INIT = {
     "init": "--vip 10.0.0.180 --nodes postgres1=10.0.0.181,postgres2=10.0.0.182,postgres3=10.0.0.183",
@@ -51,5 +53,10 @@ def complaints(pgmahout: Path, folder: Path) -> Iterator[tuple[str, str]]:
     """Each inventory, with what is described otherwise today."""
     for place in sorted(folder.iterdir()):
         before = json.loads((place / "cluster.json").read_text(encoding="utf-8"))
-        now = described(pgmahout, place)
+        with tempfile.TemporaryDirectory() as scratch:
+            copy = Path(shutil.copytree(place, Path(scratch, "place")))
+            now = described(pgmahout, copy)
+            (copy / "inventory/group_vars/all").mkdir(exist_ok=True)
+            shutil.copy(FORMER_DEFAULTS, copy / "inventory/group_vars/all")
+            now = now if "refused" in now else described(pgmahout, copy)
         yield place.name, now.get("refused") or "; ".join(differences(before, now))

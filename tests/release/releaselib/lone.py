@@ -70,8 +70,9 @@ class Lone:
             answer = self.ask(request, seconds)
             kind = kind_of(answer)
             if kind == "result":
-                return "; ".join(complaints(request["operation"], shape, answer["result"]))
-            if kind != before and (before == "result" or kind in NOT_UNDERSTOOD):
+                if not (wrong := "; ".join(complaints(request["operation"], shape, answer["result"]))):
+                    return ""
+            elif kind != before and (before == "result" or kind in NOT_UNDERSTOOD):
                 wrong = f"it was answered with {before}, and is with {kind}: {answer['error']['what']:.300}"
             else:
                 return ""

@@ -237,15 +237,17 @@ TEST_CASE("WAL of an undone promotion is discarded") {
 
 TEST_CASE("a node reports until when it has room for queued WAL") {
   Archiving at;
-  at.node.cluster.postgresql.archive_size = "3MB";
+  at.node.cluster.postgresql.archive_size = "3MB";  // which does not limit the queue
   at.archive_files({"000000010000000000000004"});
   const auto file = at.waiting() / "000000010000000000000004";
-  fs::resize_file(file, 1U << 20U);
+  // Sparse, so that the free space stays the same.
+  fs::resize_file(file, fs::space(file).available / 10);
   const auto now = std::chrono::system_clock::to_time_t(at.node.clock.wall_time());
   const utimbuf an_hour_ago{.actime = now - 3600, .modtime = now - 3600};
   REQUIRE(utime(file.c_str(), &an_hour_ago) == 0);
   const auto queue = act::measure_queue(at.node.context());
-  CHECK(queue.room_ends == now + 7200);
+  CHECK(queue.room_ends > now + 3600);
+  CHECK(queue.room_ends < now + 11 * 3600);
   CHECK(!queue.dropped);
   at.archive_files({act::kDroppedWal});
   CHECK(act::measure_queue(at.node.context()).dropped);

@@ -56,6 +56,25 @@ TEST_CASE("no known secret is in a bundle") {
   CHECK(contains(text, "x [removed] y"));
 }
 
+TEST_CASE("no value of the application's is in a bundle's logs") {
+  Packer packer;
+  REQUIRE(packer.pack({{"nodes/n0/postgresql.log",
+                        " AND card = 4111\n"
+                        "[7] LOG:  duration: 1003.1 ms  statement: SELECT 1 FROM cards\n"
+                        " WHERE card = 4111\n"
+                        "[7] LOG:  duration: 1003.1 ms  execute <unnamed>: SELECT '4111'\n"
+                        "[7] ERROR:  invalid input syntax for type date: \"4111\"\n"
+                        "[7] DETAIL:  Key (card)=(4111) already exists.\n"
+                        "[7] DETAIL:  Failing row contains (4111, null).\n"
+                        "[7] CONTEXT:  COPY cards, line 1: \"4111\"\n"
+                        "[7] STATEMENT:  INSERT INTO cards VALUES (4111)\n"
+                        "[8] PANIC:  could not write to file \"pg_wal/x\": No space left\n"}}));
+  const auto text = packer.tar({"--extract", "--gzip", "--to-stdout"});
+  CHECK_FALSE(contains(text, "4111"));
+  CHECK(contains(text, "duration: 1003.1 ms  statement: [removed]"));
+  CHECK(contains(text, "\"pg_wal/x\": No space left"));
+}
+
 TEST_CASE("a bundle is never written over another file") {
   Packer packer;
   packer.directory.write("b.tar.gz", "mine");

@@ -16,6 +16,7 @@ struct Reported {
     using namespace pgmahout::model;
     cluster.name = "zoo";
     cluster.vip = "192.0.2.9";
+    cluster.backup.may_stay_on_nodes = cluster.monitoring.may_reach_nobody = true;
     cluster.postgresql.max_slot_wal_keep_size = "10GB";
     for (int id = 0; id < 3; ++id) {
       Node node{.name = "n" + std::to_string(id), .id = id};

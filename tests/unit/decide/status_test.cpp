@@ -37,6 +37,7 @@ const model::NodeStatus& node_in(const model::ClusterStatus& status, int id) {
 TEST_CASE("a healthy cluster is reported as healthy") {
   const auto status = judged({});
   CHECK(status.findings.empty());
+  CHECK(verdict(status) == "all is well");
   CHECK(status.primary == "n0");
   CHECK(status.leader == "n0");
   CHECK(status.vip_holder == "n0");

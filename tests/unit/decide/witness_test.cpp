@@ -169,6 +169,8 @@ TEST_CASE("the status of a witness that does not vouch says that no failover wou
   CHECK(std::ranges::count(findings_in(reported), "witness.not_vouching") == 1);
   CHECK(decide::judge_status(reported.cluster, reported.reports)
             .readiness.no_failover.contains("n2"));
+  CHECK(verdict(decide::judge_status(reported.cluster, reported.reports)) ==
+        "the cluster runs, but a failover would NOT work");
 }
 
 TEST_CASE("no change makes a witness primary, and commits go on with it alone") {

@@ -11,8 +11,8 @@ using namespace pgmahout;
 
 namespace {
 
-const std::string kWithProxy = "    pgmahout_haproxy: true\n";
-const std::string kWithPooler = kWithProxy + "    pgmahout_pgbouncer: true\n";
+const std::string kWithProxy = "    pgmahout_pgbouncer: false\n";
+const std::string kWithPooler = "    pgmahout_pgbouncer: true\n";
 const std::string kWithoutVip = kWithProxy + "    pgmahout_vip: ''\n";
 
 model::Cluster cluster_with(const inventory::test::Sample& sample) {
@@ -29,7 +29,7 @@ model::Cluster as_an_older_release_wrote(const model::Cluster& cluster) {
 }  // namespace
 
 TEST_CASE("Pgpool-II moves the virtual IP without HAProxy, and until site.yml has told it not to") {
-  CHECK(model::pgpool_moves_vip(cluster_with({})));
+  CHECK(model::pgpool_moves_vip(cluster_with({.variables = "    pgmahout_haproxy: false\n"})));
   const auto cluster = cluster_with({.variables = kWithProxy});
   CHECK(model::guards_move_entrance(*model::from_json(model::to_json(cluster))));
   CHECK_FALSE(model::entrance_follows_leader(cluster));
@@ -38,7 +38,7 @@ TEST_CASE("Pgpool-II moves the virtual IP without HAProxy, and until site.yml ha
 
 TEST_CASE("with Patroni the virtual IP follows the primary until there is a PgBouncer") {
   const std::string patroni = "    pgmahout_stack: patroni\n";
-  const auto released = cluster_with({.variables = patroni});
+  const auto released = cluster_with({.variables = patroni + kWithProxy});
   CHECK(released.entrance.follows_primary);
   CHECK(as_an_older_release_wrote(released).entrance.follows_primary);
   CHECK_FALSE(cluster_with({.variables = patroni + kWithPooler}).entrance.follows_primary);
@@ -61,9 +61,11 @@ TEST_CASE("clients of a list get all nodes, and every certificate names them") {
 
 TEST_CASE("PgBouncer's pools fit beside Pgpool-II's, and a new one restarts no server") {
   const auto cluster = cluster_with({.variables = kWithPooler});
-  CHECK(settings::max_connections(cluster) == settings::max_connections(cluster_with({})));
-  CHECK(settings::pooler_pool_size(cluster) == 44);
-  std::string many = kWithPooler + "    pgmahout_databases:\n";
+  CHECK(settings::max_connections(cluster) ==
+        settings::max_connections(cluster_with({.variables = kWithProxy})));
+  CHECK(settings::pooler_pool_size(cluster) == 38);
+  std::string many =
+      kWithPooler + "    pgmahout_pgbouncer_shares_sessions: false\n    pgmahout_databases:\n";
   for (int count = 0; count < 30; ++count) many += "      - name: d" + std::to_string(count) + "\n";
   const auto crowded = cluster_with({.variables = many});
   CHECK(settings::pooler_pool_size(crowded) == 8);

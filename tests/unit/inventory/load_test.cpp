@@ -47,11 +47,11 @@ TEST_CASE("pools of size 0 follow the memory of the smallest node") {
   CHECK(sizes(one, {1920, 64000, 64000}) == Sizes{64, 350});
   CHECK(sizes(one, {3840, 0, 3840}) == Sizes{128, 700});
   CHECK(sizes(one, {7808, 7808, 7808}) == Sizes{256, 1300});
-  CHECK(sizes("", {7808, 7808, 7808}) == Sizes{128, 1300});
+  CHECK(sizes("    pgmahout_max_pool: 2\n", {7808, 7808, 7808}) == Sizes{128, 1300});
   CHECK(sizes("    pgmahout_max_pool: 4\n", {1920}) == Sizes{32, 700});
-  CHECK(sizes(one + "    pgmahout_max_connections: 320\n", {7808}) == Sizes{100, 320});
-  CHECK(errors_of(
-            {.variables = "    pgmahout_num_init_children: 0\n    pgmahout_max_connections: 100\n"})
+  CHECK(sizes(one + "    pgmahout_pgbouncer: false\n    pgmahout_max_connections: 320\n", {7808}) ==
+        Sizes{100, 320});
+  CHECK(errors_of({.variables = "    pgmahout_max_pool: 2\n    pgmahout_max_connections: 100\n"})
             .contains("3 nodes x 32 (num_init_children) x 2 (max_pool)"));
 }
 
@@ -59,9 +59,9 @@ TEST_CASE("every default is filled in") {
   const auto cluster = load_sample({})->cluster;
   CHECK(cluster.name == "pgmahout");
   CHECK(cluster.network_prefix == 24);
-  CHECK(cluster.postgresql.data_directory == "/data1/pgsql/15/data");
-  CHECK(cluster.postgresql.archive_directory == "/data1/pgsql/15/archive");
-  CHECK(cluster.postgresql.max_connections == 350);  // 5 x 32 x 2 + 20 = 340
+  CHECK(cluster.postgresql.data_directory == "/data1/pgsql/17/data");
+  CHECK(cluster.postgresql.archive_directory == "/data1/pgsql/17/archive");
+  CHECK(pgmahout::settings::max_connections(cluster) == 350);  // 5 x 64 + 20 = 340
   // No role's, the same each time, and another for another key.
   CHECK_FALSE(cluster.pgpool.pcp_password == cluster.pgpool.password);
   CHECK(cluster.pgpool.pcp_password.reveal().size() == 32);
@@ -142,7 +142,8 @@ TEST_CASE("libraries to preload may be a list") {
   const auto loaded = load_sample(
       {.variables = "    pgmahout_postgresql_settings: {shared_preload_libraries: [a, b]}\n"});
   REQUIRE(loaded);
-  CHECK(loaded->cluster.postgresql.settings.at("shared_preload_libraries") == "a,b");
+  CHECK(loaded->cluster.postgresql.settings.at("shared_preload_libraries") ==
+        "a,b,pg_stat_statements");
   CHECK(contains(errors_of({.variables = "    pgmahout_postgresql_settings: {work_mem: [4MB]}\n"}),
                  "plain value"));
 }
@@ -159,7 +160,8 @@ TEST_CASE("IPv6 and 15 nodes are fine") {
                     "    pgmahout_max_replication_slots: 20\n"});
   REQUIRE(loaded.has_value());
   CHECK(loaded->cluster.nodes.size() == 15);
-  CHECK(loaded->cluster.postgresql.max_connections == 1000);  // 15 x 32 x 2 + 20 = 980
+  CHECK(pgmahout::settings::max_connections(loaded->cluster) ==
+        1250);  // 15 x 64 + 20, and the pooler
 }
 
 TEST_CASE("each error is listed once, with position, host, key and the valid values") {

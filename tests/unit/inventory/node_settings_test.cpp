@@ -64,15 +64,15 @@ TEST_CASE("Ansible is asked only when the files are not enough") {
     return inventory::load({.inventory = directory.write("hosts.yml", text),
                             .ask = [&](const inventory::AnsibleQuestion& question) {
                               asked += question.inventories.size() == 1 ? 1 : 100;
-                              return answers({{"pgmahout_postgresql_port", "6432"}});
+                              return answers({{"pgmahout_postgresql_port", "6543"}});
                             }});
   };
   CHECK(load(text_of({}))->cluster.postgresql.port == 5432);
   CHECK(asked == 0);
   const auto cluster =
-      load(text_of({.variables = "    pgmahout_postgresql_port: '{{ 6000 + 432 }}'\n"}))->cluster;
+      load(text_of({.variables = "    pgmahout_postgresql_port: '{{ 6000 + 543 }}'\n"}))->cluster;
   CHECK(asked == 1);
-  CHECK(cluster.postgresql.port == 6432);
+  CHECK(cluster.postgresql.port == 6543);
   CHECK(cluster.nodes.front().name == "n2");  // in the order of the group
   CHECK(cluster.postgresql.superuser_password.reveal() == "Ab{{SeCrEt}}x");
 }
@@ -134,7 +134,7 @@ TEST_CASE("settings are found among many variables of other people") {
     REQUIRE(told(loaded).empty());
     return loaded->cluster.postgresql.port;
   };
-  CHECK(port("pgmahout_postgresql_port: 6432\n") == 6432);
+  CHECK(port("pgmahout_postgresql_port: 6543\n") == 6543);
   CHECK(port("a: {b: [1]}\nport: 6433\npgmahout_postgresql_port: '{{ port }}'\n") == 6433);
   CHECK(port("all: &x {pgmahout_postgresql_port: 6434}\n<<: *x\n") == 6434);
 }
@@ -146,12 +146,12 @@ TEST_CASE("extra variables win, and group_vars beside the playbook over those of
   directory.write("group_vars/postgres.yml", "pgmahout_pgpool_port: 9998\npgmahout_pcp_port: 1\n");
   const auto cluster = inventory::load({.inventory = hosts,
                                         .extra_vars = {"pgmahout_pcp_port=9897 a=b",
-                                                       "{\"pgmahout_postgresql_port\": 6432}"},
+                                                       "{\"pgmahout_postgresql_port\": 6543}"},
                                         .playbook_directory = directory.path()})
                            ->cluster;
   CHECK(cluster.pgpool.port == 9998);
   CHECK(cluster.pgpool.pcp_port == 9897);
-  CHECK(cluster.postgresql.port == 6432);
+  CHECK(cluster.postgresql.port == 6543);
 }
 
 TEST_CASE("with Ansible's settings among the facts, the files are opened only to place an error") {
@@ -169,9 +169,9 @@ TEST_CASE("with Ansible's settings among the facts, the files are opened only to
                                [](const std::string& line) { return line.contains("hosts.yml"); });
   };
   CHECK(warns_of_the_file(load(json::object(), true).value()));
-  const auto unread = load({{"pgmahout_postgresql_port", 6432}}, false).value();
+  const auto unread = load({{"pgmahout_postgresql_port", 6543}}, false).value();
   CHECK_FALSE(warns_of_the_file(unread));
-  CHECK(unread.cluster.postgresql.port == 6432);
+  CHECK(unread.cluster.postgresql.port == 6543);
   const json wrong{{"pgmahout_vip", "10.9.9.9"}};
   CHECK(told(load(wrong, false)) == told(load(wrong, true)));
   CHECK_FALSE(told(load(wrong, false)).empty());

@@ -12,7 +12,6 @@
 #include "model/services.hpp"
 
 using pgmahout::inventory::all_rules;
-using pgmahout::inventory::test::load_sample;
 using pgmahout::inventory::test::Sample;
 
 namespace {
@@ -25,6 +24,24 @@ struct Violation {
 };
 
 Sample with(const std::string& variables) { return {.variables = variables}; }
+
+// Without the optional services and the derived sizes, so that one setting breaks one rule.
+auto load_plain(Sample sample) {
+  std::vector<std::string> plain{"postgresql_version: 15",
+                                 "failover_profile: balanced",
+                                 "tls: offered",
+                                 "monitoring: 'off'",
+                                 "backup_target: none",
+                                 "pgbouncer: false",
+                                 "pgbouncer_shares_sessions: false",
+                                 "superuser_from_network: true"};
+  if (!sample.variables.contains("stack: patroni"))
+    plain.insert(plain.end(), {"haproxy: false", "max_pool: 2", "num_init_children: 32"});
+  for (const auto& line : plain)
+    if (!sample.variables.contains("pgmahout_" + line.substr(0, line.find(' '))))
+      sample.variables += "    pgmahout_" + line + "\n";
+  return pgmahout::inventory::test::load_sample(sample);
+}
 
 Sample with_hosts(const std::string& hosts) { return {.hosts = hosts}; }
 
@@ -154,7 +171,8 @@ std::vector<Violation> about_versions_and_capacity() {
       {"ipv6-works",
        {.hosts = "    n1: {ansible_host: 'fd00::1'}\n    n2: {ansible_host: 'fd00::2'}\n"
                  "    n3: {ansible_host: 'fd00::3'}\n",
-        .variables = "    pgmahout_network: fd00::/64\n    pgmahout_vip: fd00::80\n"},
+        .variables = "    pgmahout_network: fd00::/64\n    pgmahout_vip: fd00::80\n"
+                     "    pgmahout_pgpool_version: 4.3\n"},
        "speaks IPv4 only"},
       {"enough-connections", with("    pgmahout_max_connections: 194\n"),
        "3 nodes x 32 (num_init_children) x 2 (max_pool) = 192 connections do not fit into 194 "
@@ -207,7 +225,7 @@ std::vector<Violation> about_durability() {
       {"confirmed-is-on-disk", settings("fsync: 'F'"), key + "fsync: F" + nowhere},
       {"slots-can-be-copied",
        with("    pgmahout_postgresql_settings: {Hot_Standby_Feedback: off}\n"
-            "    pgmahout_logical_slots: true\n"),
+            "    pgmahout_logical_slots: true\n    pgmahout_repository: pgdg\n"),
        key + "pgmahout_logical_slots needs to set hot_standby_feedback itself"},
       {"slots-can-be-copied",
        with("    pgmahout_postgresql_settings: {wal_level: replica}\n"
@@ -426,7 +444,7 @@ std::vector<Violation> about_tls() {
        "is not the key of its first certificate"},
       {"tls-authority", with(lines("pgmahout_tls_ca_key", other.key.reveal())),
        "the CA's key is set, but its certificate is not"},
-      {"tls-required", with("    pgmahout_tls: required\n"),
+      {"tls-required", with("    pgmahout_tls: required\n    pgmahout_tls_ca: ''\n"),
        "required needs a certificate authority"},
       {"tls-required", with("    pgmahout_tls: required\n" + ca),
        "there is no CA key to sign the certificate of postgres1"},
@@ -543,9 +561,10 @@ TEST_CASE("each rule, broken alone, is reported alone, with position, node or ke
   for (const auto& violation : violations()) {
     CAPTURE(violation.rule);
     CAPTURE(violation.message);
-    const auto loaded = load_sample(violation.sample);
-    REQUIRE_FALSE(loaded.has_value());
-    REQUIRE(loaded.error().size() == 1);
+    const auto loaded = load_plain(violation.sample);
+    CHECK_FALSE(loaded.has_value());
+    if (loaded) continue;
+    CHECK(loaded.error().size() == 1);
     const auto& error = loaded.error().front();
     CHECK(to_string(error).find(violation.message) != std::string::npos);
     CHECK(error.kind == pgmahout::model::ErrorKind::invalid);
@@ -578,7 +597,7 @@ TEST_CASE("every rule that refuses has a violation above") {
 }
 
 TEST_CASE("the good inventory breaks no rule and warns of nothing") {
-  const auto loaded = load_sample({});
+  const auto loaded = pgmahout::inventory::test::load_sample({});
   REQUIRE(loaded.has_value());
   CHECK(loaded->warnings.empty());
 }
@@ -587,18 +606,18 @@ TEST_CASE("many databases get a warning, unless a role's sessions serve them all
   std::string many =
       "    pgmahout_haproxy: true\n    pgmahout_pgbouncer: true\n    pgmahout_databases:\n";
   for (int each = 0; each < 300; ++each) many += "      - name: shop" + std::to_string(each) + "\n";
-  const auto warned = load_sample(with(many));
+  const auto warned = load_plain(with(many));
   REQUIRE(warned.has_value());
   REQUIRE(warned->warnings.size() == 1);
   CHECK(warned->warnings.front().contains("pgmahout_pgbouncer_shares_sessions"));
-  CHECK(load_sample(with(many + "    pgmahout_pgbouncer_shares_sessions: true\n"))
+  CHECK(load_plain(with(many + "    pgmahout_pgbouncer_shares_sessions: true\n"))
             .value()
             .warnings.empty());
 }
 
 TEST_CASE("an access rule that cannot hold gets a warning") {
   const auto warning = [](const std::string& variables) {
-    const auto loaded = load_sample(with(variables));
+    const auto loaded = load_plain(with(variables));
     REQUIRE(loaded.has_value());
     REQUIRE(loaded->warnings.size() == 1);
     return loaded->warnings.front();
@@ -632,16 +651,16 @@ TEST_CASE("settings within the rules of replication and fencing are accepted") {
                        "    pgmahout_promotion_wait_ms: 25500\n"),
        }) {
     CAPTURE(variables);
-    CHECK(load_sample(with(variables)).has_value());
+    CHECK(load_plain(with(variables)).has_value());
   }
 }
 
 TEST_CASE("each wrong server parameter is reported with its position") {
   const auto loaded =
-      load_sample(with("    pgmahout_postgresql_settings:\n"
-                       "      work_mem: 64MB\n"
-                       "      shared_buffers: 4G\n"
-                       "      jit: perhaps\n"));
+      load_plain(with("    pgmahout_postgresql_settings:\n"
+                      "      work_mem: 64MB\n"
+                      "      shared_buffers: 4G\n"
+                      "      jit: perhaps\n"));
   REQUIRE_FALSE(loaded.has_value());
   REQUIRE(loaded.error().size() == 2);
   const auto first = loaded.error().front().where.value();
@@ -650,17 +669,17 @@ TEST_CASE("each wrong server parameter is reported with its position") {
 }
 
 TEST_CASE("a YAML boolean or number is accepted as a parameter value") {
-  CHECK(load_sample(with("    pgmahout_postgresql_settings: {jit: false, log_lock_waits: yes, "
-                         "huge_pages: on, commit_siblings: 7, random_page_cost: 1.1, work_mem: "
-                         "65536, checkpoint_completion_target: 1, log_file_mode: 0640}\n"
-                         "    pgmahout_pgpool_settings: {log_connections: true, "
-                         "client_idle_limit: 300, check_temp_table: off}\n"))
+  CHECK(load_plain(with("    pgmahout_postgresql_settings: {jit: false, log_lock_waits: yes, "
+                        "huge_pages: on, commit_siblings: 7, random_page_cost: 1.1, work_mem: "
+                        "65536, checkpoint_completion_target: 1, log_file_mode: 0640}\n"
+                        "    pgmahout_pgpool_settings: {log_connections: true, "
+                        "client_idle_limit: 300, check_temp_table: off}\n"))
             .has_value());
 }
 
 TEST_CASE("settings that work but are unwise cause a warning") {
   const auto warning = [](const Sample& sample) {
-    const auto loaded = load_sample(sample);
+    const auto loaded = load_plain(sample);
     REQUIRE(loaded.has_value());
     return loaded->warnings.size() == 1 ? loaded->warnings.front() : "";
   };
@@ -673,7 +692,7 @@ TEST_CASE("settings that work but are unwise cause a warning") {
 
 TEST_CASE("a sound choice with a drawback gets a note, and no warning") {
   const auto note = [](const Sample& sample) {
-    const auto loaded = load_sample(sample);
+    const auto loaded = load_plain(sample);
     REQUIRE(loaded.has_value());
     CHECK(loaded->warnings.empty());
     REQUIRE(loaded->notes.size() == 1);
@@ -687,16 +706,16 @@ TEST_CASE("a sound choice with a drawback gets a note, and no warning") {
 
 TEST_CASE("a lab may have weak passwords, but no empty ones") {
   const std::string lab = "    pgmahout_allow_weak_passwords: true\n";
-  CHECK(load_sample(with(lab + "    pgmahout_postgres_password: ChangeMe\n")).has_value());
-  CHECK_FALSE(load_sample(with(lab + "    pgmahout_postgres_password: ''\n")).has_value());
+  CHECK(load_plain(with(lab + "    pgmahout_postgres_password: ChangeMe\n")).has_value());
+  CHECK_FALSE(load_plain(with(lab + "    pgmahout_postgres_password: ''\n")).has_value());
 }
 
 TEST_CASE("any other password is fine") {
   for (const std::string password :
        {R"('it''s "quoted"')", R"('back\slash and colon: 100% $HOME #1')", R"('  blanks  ')",
         R"("pässwörd 漢字 😀")", R"("tab\tinside it")"})
-    CHECK(load_sample(with("    pgmahout_postgres_password: " + password + "\n")).has_value());
-  CHECK(load_sample(with("    pgmahout_postgres_password: '" + std::string(100, 'x') + "'\n"))
+    CHECK(load_plain(with("    pgmahout_postgres_password: " + password + "\n")).has_value());
+  CHECK(load_plain(with("    pgmahout_postgres_password: '" + std::string(100, 'x') + "'\n"))
             .has_value());
 }
 

@@ -76,7 +76,7 @@ TEST_CASE("how clients connect, without any password") {
   CHECK(contains(text.psql, "user='a b'"));
   CHECK(contains(text.npgsql, "Username='a b';"));
   CHECK(text.go == "postgres://a%20b@[fd00::9]:9999/x%2Fy?connect_timeout=10");
-  cluster.tls.mode = model::TlsMode::required;
+  cluster.tls.authorities = "a CA";
   text = report::connection_text(cluster, timers);
   for (const auto& words : {text.psql, text.uri, text.jdbc, text.npgsql, text.go, text.node,
                             text.asyncpg, text.servers})
@@ -85,7 +85,7 @@ TEST_CASE("how clients connect, without any password") {
 
 TEST_CASE("each driver gets the password in its own syntax, and only if the login has one") {
   model::Cluster cluster{.vip = "10.0.0.9"};
-  cluster.tls.mode = model::TlsMode::required;
+  cluster.tls.authorities = "a CA";
   model::ClientLogin login{.user = "app", .database = "shop", .ca_file = "/my ca/ca.crt"};
   const auto string_for = [&](std::string_view driver) {
     return report::connection_string(driver, cluster, login, {}).value_or("");

@@ -84,7 +84,8 @@ TEST_CASE("findings are listed below the table, with their next steps") {
       text.ends_with("critical  n0 and n1 have it\n"
                      "          > wait\n"
                      "warning   n1: no | guard\n"
-                     "          > start it\n"));
+                     "          > start it\n"
+                     "the cluster is NOT well\n"));
   CHECK(report::status_text(broken_status(), {.colour = true}).find("\033[1;31mcritical\033[0m") !=
         std::string::npos);
 }

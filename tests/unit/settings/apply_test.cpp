@@ -106,9 +106,9 @@ TEST_CASE("equivalent spellings are all accepted") {
 TEST_CASE("durability settings are applied, and default to the safest") {
   const auto safest = load_sample({}).value().cluster;
   CHECK(safest.replication == model::Replication{});
-  CHECK(safest.restart == model::Restart::first);
+  CHECK(safest.restart == model::Restart::quickest);
   CHECK(safest.rejoin == model::Rejoin::clone);
-  CHECK(safest.guard_timers == model::GuardTimers{});
+  CHECK(safest.guard_timers == model::GuardTimers{.brake_ms = 10000});
 
   const auto cluster = load_sample({.variables = "    pgmahout_synchronous: priority\n"
                                                  "    pgmahout_synchronous_confirmations: 2\n"
@@ -129,7 +129,8 @@ TEST_CASE("durability settings are applied, and default to the safest") {
   CHECK(cluster.rejoin == model::Rejoin::manual);
   CHECK(cluster.guard_timers == model::GuardTimers{.fence_after_ms = 400,
                                                    .stop_bound_ms = 900,
-                                                   .promotion_wait_ms = 20000});
+                                                   .promotion_wait_ms = 20000,
+                                                   .brake_ms = 10000});
 }
 
 TEST_CASE("off is a choice, though YAML reads it as false") {

@@ -4,9 +4,11 @@
 #include <stdlib.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <system_error>
 
 #include "model/scrub.hpp"
@@ -59,13 +61,37 @@ std::string clean(const std::string& content, std::span<const model::Secret> sec
   return model::document_without_secret_shapes(document).dump(2, ' ', false, replace) + "\n";
 }
 
+// Statements and the errors about them quote the application's rows. The further lines of an entry
+// are indented.
+std::string without_statements(const std::string& log) {
+  constexpr auto kLeads = std::to_array<std::string_view>(
+      {"statement: ", "STATEMENT:  ", "QUERY:  ", " execute ", " parse ", " bind ",
+       " plan:", "CONTEXT:  ", "DETAIL:  Key ", "DETAIL:  Process ", "arameters: ", "row contains ",
+       "invalid input ", "at or near "});
+  std::string text;
+  std::istringstream lines(log);
+  for (std::string line; std::getline(lines, line);) {
+    auto kept = line.starts_with(' ') ? 1 : std::string::npos;
+    for (const auto lead : kLeads)
+      if (const auto at = line.find(lead); at != std::string::npos)
+        kept = std::min(kept, at + lead.size());
+    if (kept != std::string::npos && !line.contains("CONTEXT:  WAL redo "))
+      line.replace(kept, line.size(), model::kScrubbed);
+    text += line + "\n";
+  }
+  return text;
+}
+
 model::Result<void> lay_out(const fs::path& root, const std::vector<BundleFile>& files,
                             std::span<const model::Secret> secrets) {
   for (const auto& file : files) {
     if (!stays_inside(file.path)) continue;
     const fs::path path = root / file.path;
     if (auto made = ports::make_directories(path.parent_path()); !made) return made;
-    if (auto made = ports::create_file(path, clean(file.content, secrets), kOwnerOnly); !made)
+    const bool is_of_server =
+        path.filename() == "postgresql.log" || path.filename() == "journal.log";
+    const auto content = is_of_server ? without_statements(file.content) : file.content;
+    if (auto made = ports::create_file(path, clean(content, secrets), kOwnerOnly); !made)
       return made;
   }
   return {};

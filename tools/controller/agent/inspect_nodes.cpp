@@ -10,6 +10,7 @@
 #include "observe/backup_json.hpp"
 #include "observe/inspect_request.hpp"
 #include "observe/inspection_json.hpp"
+#include "settings/derived.hpp"
 
 namespace pgmahout::agent {
 
@@ -81,7 +82,10 @@ nlohmann::json inspect_question(const model::Cluster& cluster, const Node& node,
       .stack = cluster.stack};
   if (cluster.proxy.wanted)
     request.proxy_ports = {cluster.proxy.write_port, cluster.proxy.read_port};
-  if (cluster.pooler.wanted) request.proxy_ports.push_back(cluster.pooler.port);
+  if (cluster.pooler.wanted) {
+    request.proxy_ports.push_back(request.pooler_port = cluster.pooler.port);
+    request.pooler_password = settings::derived_pooler_password(cluster);
+  }
   for (const model::ExpectedFile& file : expected.files) request.files.push_back(file.path);
   for (const auto& [name, value] : expected.kernel) request.kernel.push_back(name);
   add_vip_logins(cluster, node, request);

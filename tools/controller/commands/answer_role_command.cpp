@@ -5,9 +5,11 @@
 #include <memory>
 
 #include "commands.hpp"
+#include "controller/act/spare_clients.hpp"
 #include "controller/decide/firewall.hpp"
 #include "controller/decide/preflight/preflight.hpp"
 #include "controller/decide/site.hpp"
+#include "controller/observe/client_list.hpp"
 #include "controller/observe/role_facts.hpp"
 #include "model/description.hpp"
 #include "model/json.hpp"
@@ -150,12 +152,35 @@ RoleAnswer answer_small(const RoleJson& given) {
   return permission(decide::is_small_change(*wanted, deployed));
 }
 
+RoleAnswer answer_clients(const RoleJson& given) {
+  auto wanted = model::from_json(given.at("cluster"));
+  if (!wanted) return std::unexpected(wanted.error());
+  // A server that is being adopted has no description, and lets its clients choose.
+  auto adopted = *wanted;
+  adopted.tls.mode = model::TlsMode::offered;
+  const auto running = model::from_json(given.at("running")).value_or(adopted);
+  wanted->postgresql.users.clear();
+  for (const RoleJson& user : given.at("users"))
+    if (!user.contains("hashed") && user.at("name") != wanted->pgpool.user &&
+        user.at("name") != wanted->postgresql.replication_user)
+      wanted->postgresql.users.push_back(
+          {.name = user.at("name"),
+           .password = model::Secret(user.at("password").get<std::string>()),
+           .attributes = user.at("attributes")});
+  std::vector<std::string> lists;
+  for (const RoleJson& node : given.at("nodes"))
+    lists.push_back(node.at("value").value("stdout", ""));
+  return permission(
+      act::check_clients_stay(running, *wanted, observe::read_client_lists(running, lists)));
+}
+
 using RoleQuestion = RoleAnswer (*)(const RoleJson&);
 
 const std::map<std::string, RoleQuestion>& role_questions() {
   static const std::map<std::string, RoleQuestion> kQuestions{
       {"state", answer_state},     {"machines", answer_machines}, {"joining", answer_joining},
-      {"leaving", answer_leaving}, {"restarts", answer_restarts}, {"small", answer_small}};
+      {"leaving", answer_leaving}, {"restarts", answer_restarts}, {"small", answer_small},
+      {"clients", answer_clients}};
   return kQuestions;
 }
 

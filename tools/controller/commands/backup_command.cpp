@@ -41,10 +41,11 @@ struct BackupClient {
     return {access.clock(), time, stop.token()};
   }
   [[nodiscard]] model::Result<decide::BackupPair> pair() const {
-    return decide::choose_for_backup(
-        agent::ask_servers(access.reach(), access.runner(), access.cluster(),
-                           within(kServerPollTimeout)),
-        access.cluster().replication);
+    return decide::choose_for_backup(servers(), access.cluster().replication);
+  }
+  [[nodiscard]] model::Observation servers() const {
+    return agent::ask_servers(access.reach(), access.runner(), access.cluster(),
+                              within(kServerPollTimeout));
   }
   [[nodiscard]] model::Result<nlohmann::json> order(
       const std::string& node, const nlohmann::json& request, ports::Duration time,
@@ -55,7 +56,10 @@ struct BackupClient {
 };
 
 model::Result<model::StoredBackups> make(const BackupOptions& options, const BackupClient& asked) {
-  const auto pair = asked.pair();
+  // Only the nodes know which of them has the backups.
+  if (asked.access.cluster().repository_node() != nullptr)
+    (void)asked.access.poll(asked.stop.token());
+  const auto pair = decide::choose_maker(asked.servers(), asked.access.cluster());
   if (!pair) return std::unexpected(pair.error());
   const std::string work = pair->maker + " is backing up the data of " + pair->primary;
   std::optional<StatusLine> line(work);

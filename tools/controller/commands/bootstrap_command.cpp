@@ -42,6 +42,14 @@ void print_table(const BootstrapWork& work, const model::Verification& verificat
     std::cout << report::verification_text(verification, report::stdout_style()) << std::flush;
 }
 
+// Some defaults depend on the hosts, which answer only now.
+bool follow_hosts(BootstrapWork& work) {
+  auto loaded = load_with_hosts(work.options.load, work.shell, work.stop);
+  if (!loaded) return work.give_up(std::move(loaded.error()));
+  work.cluster = std::move(loaded->cluster);
+  return true;
+}
+
 // Step 3.
 bool check_machines(BootstrapWork& work) {
   work.print("running the preflight checks (about half a minute)");
@@ -129,8 +137,9 @@ std::vector<std::string> inventory_words(inventory::LoadOptions load) {
 
 void carry_out(BootstrapWork& work, const std::filesystem::path& playbook) {
   if (!provide_machines(work)) return;
-  if (!trust_hosts(work) || !ensure_ansible_login(work) || !check_machines(work)) return;
-  if (!ask_to_begin(work) || !play(work, playbook) || work.options.check) return;
+  if (!trust_hosts(work) || !ensure_ansible_login(work)) return;
+  if (!follow_hosts(work) || !check_machines(work) || !ask_to_begin(work)) return;
+  if (!play(work, playbook) || work.options.check || !follow_hosts(work)) return;
   // site.yml has verified a second site before it made it follow.
   if (!check_can_be_verified(work.cluster, work.shell,
                              {work.clock, std::chrono::seconds(kSettleSeconds), work.stop})) {

@@ -33,7 +33,7 @@ struct BootstrapOptions {
 /// not, `result` holds the reason.
 struct BootstrapWork {
   const BootstrapOptions& options;
-  const model::Cluster& cluster;
+  model::Cluster cluster;
   ports::Terminal& terminal;
   ports::Clock& clock;
   std::stop_token stop;

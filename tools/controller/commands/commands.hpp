@@ -37,6 +37,7 @@ void add_inventory(CLI::App& app, Action& action);
 void add_passwords(CLI::App& app, Action& action);
 void add_machines(CLI::App& app, Action& action);
 void add_manual(CLI::App& app, Action& action);
+void add_status_page(CLI::App& app, Action& action);
 void add_monitoring(CLI::App& app, Action& action);
 void add_pause(CLI::App& app, Action& action);
 void add_preflight(CLI::App& app, Action& action);

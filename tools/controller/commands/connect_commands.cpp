@@ -8,10 +8,11 @@
 #include "inventory_options.hpp"
 #include "model/entrance.hpp"
 #include "ports/files.hpp"
+#include "ports/machine_shell.hpp"
 #include "render/quote.hpp"
 #include "settings/timers.hpp"
 
-// `psql` and `connection-string`. Both read the inventory alone, and ask no node.
+// `psql` and `connection-string`. Both ask a node only about PgBouncer.
 namespace pgmahout::cli {
 
 namespace {
@@ -25,8 +26,17 @@ struct ConnectOptions {
   std::vector<std::string> for_psql;
 };
 
-bool verifies_server(const model::Cluster& cluster) {
-  return cluster.tls.mode == model::TlsMode::required;
+std::expected<model::Cluster, model::Errors> cluster_to_connect_to(const ConnectOptions& options) {
+  auto cluster = inventory::load_cluster(options.load);
+  if (!cluster || options.login.port != model::ClientPort::pooled) return cluster;
+  const bool is_guess = cluster->guessed.contains("pgmahout_pgbouncer") ||
+                        (cluster->guessed.contains("pgmahout_pgbouncer_users") &&
+                         !model::complete_login(*cluster, options.login));
+  if (!is_guess) return cluster;
+  ports::MachineShell shell;
+  return load_with_hosts(options.load, shell).transform([](auto loaded) {
+    return std::move(loaded.cluster);
+  });
 }
 
 model::Result<std::string> string_for(std::string_view driver, const model::Cluster& cluster,
@@ -64,7 +74,7 @@ model::Result<std::string> target_of_psql(const model::Cluster& cluster, model::
 constexpr const char* kReadOnlySession = " options='-c default_transaction_read_only=on'";
 
 model::ExitCode open_psql(const ConnectOptions& options) {
-  const auto cluster = inventory::load_cluster(options.load);
+  const auto cluster = cluster_to_connect_to(options);
   if (!cluster) return refuse(cluster.error());
   const auto login = model::complete_login(*cluster, options.login);
   if (!login) return refuse({login.error()});
@@ -116,14 +126,14 @@ model::Result<std::string> make_connection_string(const ConnectOptions& options,
 }
 
 model::ExitCode print_connection_string(const ConnectOptions& options) {
-  const auto cluster = inventory::load_cluster(options.load);
+  const auto cluster = cluster_to_connect_to(options);
   if (!cluster) return refuse(cluster.error());
   const auto text = make_connection_string(options, *cluster);
   if (!text) return refuse({text.error()});
   if (!(std::cout << *text << "\n" << std::flush))
     return refuse({{.what = "cannot write to the standard output"}});
   if (!options.with_password) std::cerr << "pgmahout: --with-password adds the password\n";
-  if (verifies_server(*cluster) && options.ca_file.empty())
+  if (cluster->has_verifiable_servers() && options.ca_file.empty())
     std::cerr << "pgmahout: --ca-file ca.crt saves the certificate that this string names\n";
   return model::ExitCode::ok;
 }

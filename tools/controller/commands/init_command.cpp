@@ -11,11 +11,12 @@
 #include "controller/act/init/place.hpp"
 #include "controller/inventory/init/new_secrets.hpp"
 #include "controller/inventory/init/proxmox_questions.hpp"
-#include "controller/model/platforms.hpp"
 #include "controller/ports/local/standard_terminal.hpp"
 #include "controller/ports/ssh/ssh_host_probe.hpp"
 #include "controller/report/made_inventory.hpp"
+#include "inventory_options.hpp"
 #include "model/names.hpp"
+#include "model/platforms.hpp"
 #include "ports/machine_shell.hpp"
 #include "ports/signal_stop.hpp"
 
@@ -111,7 +112,8 @@ inventory::InitInput with_known_answers(const InitOptions& options, const act::F
   if (!options.adopt.host.empty() && begun.postgresql_version.empty())
     begun.postgresql_version = kAnyVersion;
   if (first == nullptr) return begun;
-  begun.postgresql_version = std::to_string(first->cluster.postgresql.version.major_number);
+  if (!first->cluster.guessed.contains("pgmahout_postgresql_version"))
+    begun.postgresql_version = std::to_string(first->cluster.postgresql.version.major_number);
   begun.stack = model::name_of(first->cluster.stack);
   if (begun.cluster_name.empty()) begun.cluster_name = first->cluster.name + "-second";
   return begun;
@@ -132,6 +134,7 @@ model::ExitCode init_beside(const InitOptions& options, const act::FirstSite* fi
   if (!input) return refuse(input.error());
   if (const auto named = inventory::check_witness(*input); !named) return refuse({named.error()});
   auto inventory = inventory::new_inventory(*input);
+  inventory.names_version = inventory.names_version || !begun.postgresql_version.empty();
   const auto described = describe_adopted(options, terminal, stop.token(), inventory);
   if (!described) return refuse(described.error());
   if (auto added = add_token_and_mark(options, terminal, inventory); !added)
@@ -156,8 +159,15 @@ model::ExitCode init_beside(const InitOptions& options, const act::FirstSite* fi
 
 model::ExitCode init(const InitOptions& options) {
   if (options.follows.empty()) return init_beside(options, nullptr);
-  const auto first = act::read_first_site(options.follows, options.vault_password_file);
+  auto first = act::read_first_site(options.follows, options.vault_password_file);
   if (!first) return refuse(first.error());
+  if (first->cluster.guessed.contains("pgmahout_postgresql_version")) {
+    ports::MachineShell shell;
+    auto asked = load_with_hosts(
+        {.inventory = options.follows, .vault_password_file = options.vault_password_file}, shell);
+    if (!asked) return refuse(asked.error());
+    first->cluster = std::move(asked->cluster);
+  }
   const auto& given = options.input;
   const auto known = with_known_answers(options, &*first);
   if ((!given.postgresql_version.empty() && given.postgresql_version != known.postgresql_version) ||

@@ -2,8 +2,12 @@
 
 #include "controller/act/bootstrap/playbook.hpp"
 #include "controller/agent/ask_machines.hpp"
+#include "controller/agent/reach.hpp"
+#include "controller/inventory/host_descriptions.hpp"
+#include "controller/observe/host_system.hpp"
 #include "controller/ports/local/host_names.hpp"
 #include "ports/local/local_shell.hpp"
+#include "ports/machine_shell.hpp"
 #include "status_line.hpp"
 
 namespace pgmahout::cli {
@@ -156,6 +160,31 @@ std::expected<inventory::Loaded, model::Errors> load_reachable(inventory::LoadOp
                                            ports::Deadline(clock, kSshConfigTimeout));
   if (!asked) return std::unexpected(model::Errors{asked.error()});
   return loaded;
+}
+
+// What is installed counts from the next run of site.yml on, so it is left out here.
+model::FoundHosts ask_hosts(const model::Cluster& cluster, ports::Shell& shell,
+                            std::stop_token stop) {
+  constexpr ports::Duration kHostsTimeout = std::chrono::seconds(10);
+  ports::SystemClock clock;
+  ports::ThreadRunner runner;
+  const ports::Deadline deadline(clock, kHostsTimeout, std::move(stop));
+  auto found = inventory::read_host_descriptions(
+      ports::at_once(runner, cluster.nodes, [&](const model::Node& node) {
+        const auto answer = ports::run_checked(shell, agent::controller_target(cluster, node),
+                                               observe::host_question(), deadline);
+        return answer ? answer->output : std::string();
+      }));
+  return {.system = std::move(found.system), .running = std::move(found.running)};
+}
+
+std::expected<inventory::Loaded, model::Errors> load_with_hosts(inventory::LoadOptions options,
+                                                                ports::Shell& shell,
+                                                                std::stop_token stop) {
+  auto loaded = load_reachable(options);
+  if (!loaded || options.facts) return loaded;
+  options.hosts = ask_hosts(loaded->cluster, shell, std::move(stop));
+  return options.hosts.system.empty() ? loaded : load_reachable(options);
 }
 
 }  // namespace pgmahout::cli

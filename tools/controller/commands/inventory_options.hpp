@@ -31,4 +31,12 @@ CLI::Option* add_inventory_options(
 [[nodiscard]] std::expected<inventory::Loaded, model::Errors> load_reachable(
     inventory::LoadOptions options);
 
+/// What those of the cluster's hosts that answer have.
+[[nodiscard]] model::FoundHosts ask_hosts(const model::Cluster& cluster, ports::Shell& shell,
+                                          std::stop_token stop = {});
+
+/// load_reachable(), with the defaults that depend on the hosts. They stay guesses if none answers.
+[[nodiscard]] std::expected<inventory::Loaded, model::Errors> load_with_hosts(
+    inventory::LoadOptions options, ports::Shell& shell, std::stop_token stop = {});
+
 }  // namespace pgmahout::cli

@@ -33,6 +33,7 @@ void add_commands(CLI::App& app, cli::Action& action) {
   cli::add_passwords(app, action);
   cli::add_machines(app, action);
   cli::add_manual(app, action);
+  cli::add_status_page(app, action);
   cli::add_monitoring(app, action);
   cli::add_move(app, action);
   cli::add_pause(app, action);

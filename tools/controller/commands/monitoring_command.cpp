@@ -8,9 +8,14 @@
 #include "controller/act/rendered_tree.hpp"
 #include "controller/inventory/load.hpp"
 #include "inventory_options.hpp"
+#include "model/entrance.hpp"
 #include "model/layout.hpp"
 #include "render/manifest.hpp"
 #include "render/monitoring_files.hpp"
+#include "render/status_page.hpp"
+#include "render/subject.hpp"
+#include "settings/derived.hpp"
+#include "settings/scalars.hpp"
 
 namespace pgmahout::cli {
 
@@ -70,7 +75,13 @@ model::ExitCode print_hosts(const MonitoringOptions& options, const model::Clust
   const nlohmann::json ports{{"prometheus", monitoring.prometheus_port},
                              {"alertmanager", monitoring.alertmanager_port},
                              {"alertmanager_peers", monitoring.alertmanager_peer_port}};
-  std::cout << nlohmann::json{{"ports", ports}, {"watchers", hosts}}.dump(2) << "\n";
+  auto networks = cluster.networks();
+  networks.append_range(settings::words_between_commas(monitoring.network));
+  const nlohmann::json page{{"user", render::kPageUser},
+                            {"password", settings::derived_page_password(cluster).reveal()},
+                            {"networks", networks}};
+  std::cout << nlohmann::json{{"ports", ports}, {"page", page}, {"watchers", hosts}}.dump(2)
+            << "\n";
   return model::ExitCode::ok;
 }
 
@@ -90,7 +101,38 @@ model::ExitCode run(const MonitoringOptions& options) {
                                : print_hosts(options, loaded->cluster);
 }
 
+model::ExitCode print_page(const inventory::LoadOptions& load) {
+  const auto cluster = inventory::load_cluster(load);
+  if (!cluster) return refuse(cluster.error());
+  if (!cluster->monitoring.wanted())
+    return refuse({{.kind = model::ErrorKind::refused,
+                    .what = "there is no status page: pgmahout_monitoring is off",
+                    .hint = "pgmahout status --html FILE writes one"}});
+  const auto print = [&](const std::string& host) {
+    std::cout << "https://" << render::place(host, cluster->monitoring.prometheus_port)
+              << "/user/\n";
+  };
+  if (!cluster->monitoring.has_prometheus()) print("MONITORING-HOST");
+  for (const auto& node : cluster->servers())
+    if (cluster->monitoring.has_prometheus()) print(node.address);
+  std::cout << "user: " << render::kPageUser
+            << "\npassword: " << settings::derived_page_password(*cluster).reveal() << "\n";
+  if (cluster->tls.mode != model::TlsMode::off)
+    std::cerr << "pgmahout: your browser needs the cluster's CA, which pgmahout connection-string "
+                 "--ca-file saves\n";
+  return model::ExitCode::ok;
+}
+
 }  // namespace
+
+void add_status_page(CLI::App& app, Action& action) {
+  CLI::App* command = app.add_subcommand(
+      "status-page", "Print the addresses of the status page, and its user and password");
+  command->footer("example: pgmahout status-page -i inventories/mine");
+  const auto load = std::make_shared<inventory::LoadOptions>();
+  add_inventory_options(*command, *load)->required();
+  command->callback([load, &action] { action = [load] { return print_page(*load); }; });
+}
 
 void add_monitoring(CLI::App& app, Action& action) {
   CLI::App* command = app.add_subcommand(

@@ -24,11 +24,15 @@ model::ExitCode passwords(const PasswordsOptions& options) {
                     .hint = "--new generates new ones in the inventory's vault"}});
   const auto done = act::renew_secrets(options.renew);
   if (!done) return refuse(done.error());
-  std::cout << fmt::format(
-                   "new in {}:\n  {}\nThe nodes keep the old ones until you run site.yml, which "
-                   "changes them on all nodes at once.\n",
-                   done->vault, fmt::join(done->names, "\n  "))
-            << std::flush;
+  std::cout
+      << fmt::format(
+             "new in {}:\n  {}\nThe nodes keep the old ones until you run site.yml, which "
+             "changes them on all nodes at once.\n",
+             done->vault, fmt::join(done->names, "\n  "))
+      << (options.renew.users
+              ? "While applications are connected, that needs -e pgmahout_shut_out_clients=true.\n"
+              : "")
+      << std::flush;
   return model::ExitCode::ok;
 }
 

@@ -31,12 +31,12 @@ model::Verification preflight_with_progress(const model::Cluster& cluster, const
 }
 
 model::ExitCode preflight(const PreflightOptions& options) {
-  const auto loaded = load_reachable(options.load);
-  if (!loaded) return refuse(loaded.error());
-  for (const auto& warning : loaded->warnings) std::cerr << "pgmahout: " << warning << "\n";
   const ports::SignalStop stop;
   ports::SystemClock clock;
   ports::MachineShell shell;
+  const auto loaded = load_with_hosts(options.load, shell, stop.token());
+  if (!loaded) return refuse(loaded.error());
+  for (const auto& warning : loaded->warnings) std::cerr << "pgmahout: " << warning << "\n";
   ports::ThreadRunner runner;
   const auto verification = preflight_with_progress(
       loaded->cluster, {shell, runner, clock, stop.token()}, options.deadline_seconds);

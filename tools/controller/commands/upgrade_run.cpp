@@ -250,7 +250,8 @@ class UpgradeRun {
     load.extra_vars.push_back(fmt::format("pgmahout_postgresql_version={}", record_.to));
     const auto then = inventory::load_cluster(load);
     std::vector<std::string> lines;
-    if (!now || now->postgresql.version.major_number != record_.to)
+    if (!now || (now->postgresql.version.major_number != record_.to &&
+                 !now->guessed.contains("pgmahout_postgresql_version")))
       lines.push_back(fmt::format("pgmahout_postgresql_version: {}", record_.to));
     if (!then || then->postgresql.data_directory != record_.data_directory)
       lines.push_back("pgmahout_postgresql_data_directory: " + record_.data_directory);

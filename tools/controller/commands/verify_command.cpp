@@ -94,11 +94,11 @@ void print(const model::Verification& verification, const VerifyOptions& options
 }
 
 model::ExitCode verify(const VerifyOptions& options) {
-  auto loaded = load_reachable(options.load);
-  if (!loaded) return refuse(loaded.error());
   const ports::SignalStop stop;
   ports::SystemClock clock;
   ports::MachineShell shell;
+  auto loaded = load_with_hosts(options.load, shell, stop.token());
+  if (!loaded) return refuse(loaded.error());
   const auto verification =
       verify_cluster(std::move(loaded->cluster), options.load.facts.has_value(), options.patience,
                      {shell, clock, stop.token()});

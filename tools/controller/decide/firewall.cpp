@@ -16,7 +16,8 @@ void add_ports(FirewallPorts& firewall, const std::vector<model::ServicePort>& p
   using model::Callers;
   for (const auto& port : ports) {
     const bool is_tcp = port.protocol == "tcp";
-    if (port.callers == Callers::monitoring) add_number(firewall.watched_tcp, port.number);
+    if (port.program == "prometheus" && port.callers != Callers::nodes)
+      add_number(firewall.watched_tcp, port.number);
     if (port.callers == Callers::clients &&
         (port.program == "haproxy" || port.program == "pgbouncer"))
       add_number(firewall.proxy_tcp, port.number);

@@ -258,9 +258,13 @@ nlohmann::json without_contents(model::Cluster cluster) {
   postgresql.settings.clear();
   postgresql.hba_rules.clear();
   postgresql.max_connections = 0;
+  postgresql.superuser_from_network = false;
   cluster.pgpool.settings.clear();
   cluster.pgpool.hba_rules.clear();
   cluster.pooler.pool_size = 0;
+  cluster.pooler.admits_all = true;
+  cluster.pooler.version = {};
+  cluster.backup.may_stay_on_nodes = cluster.monitoring.may_reach_nobody = false;
   cluster.known_hosts_file.clear();
   for (auto& node : cluster.nodes) {
     node.ssh_user.clear();

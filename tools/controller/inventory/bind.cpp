@@ -2,10 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <set>
 #include <tuple>
 
 #include "controller/inventory/lookalike.hpp"
+#include "settings/host_defaults.hpp"
 
 namespace pgmahout::inventory {
 
@@ -21,8 +23,9 @@ constexpr std::size_t kMostUnknown = 100;
 
 class Binder {
  public:
-  Binder(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics)
-      : hosts_(&hosts), diagnostics_(&diagnostics) {
+  Binder(const std::vector<HostSettings>& hosts, const model::FoundHosts& found,
+         Diagnostics& diagnostics)
+      : hosts_(&hosts), found_(&found), diagnostics_(&diagnostics) {
     for (const auto& host : hosts) {
       refuse_unknown(host);
       bound_.broken.insert(host.broken.begin(), host.broken.end());
@@ -102,7 +105,9 @@ class Binder {
     for (std::size_t index = 1; index < hosts_->size(); ++index)
       agree = same(setting, value, index) && agree;
     if (!agree) bound_.broken.insert(std::string(setting.key));
-    Target target{&bound_.cluster, nullptr, &bound_.policy};
+    Target target{&bound_.cluster, nullptr, &bound_.policy, found_};
+    if (!value && found_->system.empty() && std::ranges::contains(settings::kOfHosts, setting.key))
+      bound_.cluster.guessed.emplace(setting.key);
     apply(setting, value, target, "");
   }
 
@@ -178,6 +183,7 @@ class Binder {
   }
 
   const std::vector<HostSettings>* hosts_;
+  const model::FoundHosts* found_;
   Diagnostics* diagnostics_;
   BoundCluster bound_;
   std::set<std::tuple<std::string, int, int, std::string>> reported_;
@@ -186,8 +192,9 @@ class Binder {
 
 }  // namespace
 
-BoundCluster bind(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics) {
-  return Binder(hosts, diagnostics).bind();
+BoundCluster bind(const std::vector<HostSettings>& hosts, const model::FoundHosts& found,
+                  Diagnostics& diagnostics) {
+  return Binder(hosts, found, diagnostics).bind();
 }
 
 }  // namespace pgmahout::inventory

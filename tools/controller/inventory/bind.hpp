@@ -28,6 +28,7 @@ struct BoundCluster {
 
 /// Applies the settings table to the hosts' values. Unknown keys, invalid or missing values, and
 /// cluster-wide settings that differ between nodes become errors.
-[[nodiscard]] BoundCluster bind(const std::vector<HostSettings>& hosts, Diagnostics& diagnostics);
+[[nodiscard]] BoundCluster bind(const std::vector<HostSettings>& hosts,
+                                const model::FoundHosts& found, Diagnostics& diagnostics);
 
 }  // namespace pgmahout::inventory

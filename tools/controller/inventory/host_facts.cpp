@@ -43,7 +43,7 @@ class NodeFacts {
 
   void add(const Entry& fact) {
     const Value& value = *fact.value;
-    if (value.is_null() || fact.key == "settings") return;
+    if (value.is_null() || fact.key == "settings" || fact.key == "description") return;
     if (fact.key == "os_family") return family(fact);
     if (fact.key == "os_version") return text(fact, node_->os_version);
     if (fact.key == "interface")

@@ -8,6 +8,7 @@
 #include "controller/inventory/bind.hpp"
 #include "controller/inventory/configuration.hpp"
 #include "controller/inventory/file.hpp"
+#include "controller/inventory/host_descriptions.hpp"
 #include "controller/inventory/host_facts.hpp"
 #include "controller/inventory/node_settings.hpp"
 #include "controller/inventory/rules.hpp"
@@ -95,7 +96,8 @@ std::expected<Loaded, model::Errors> checked_cluster(const LoadOptions& options,
                                                      const std::vector<HostSettings>& hosts,
                                                      const settings::ValuePtr& facts,
                                                      Diagnostics& diagnostics) {
-  BoundCluster bound = bind(hosts, diagnostics);
+  BoundCluster bound =
+      inventory::bind(hosts, facts ? hosts_in_facts(*facts) : options.hosts, diagnostics);
   look_up_names(options, bound.cluster);
   if (facts) add_facts(*facts, bound.cluster, diagnostics);
   complete(bound);

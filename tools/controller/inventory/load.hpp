@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "controller/inventory/ask.hpp"
-#include "model/cluster.hpp"
 #include "model/error.hpp"
+#include "model/found_hosts.hpp"
 
 namespace pgmahout::inventory {
 
@@ -18,6 +18,7 @@ struct LoadOptions {
   std::filesystem::path inventory;  ///< whatever Ansible takes; YAML and JSON need no Ansible
   /// The hosts' facts and the settings as Ansible resolved them; "-" is standard input.
   std::optional<std::filesystem::path> facts;
+  model::FoundHosts hosts;  ///< where there are no facts
   std::optional<std::filesystem::path> vault_password_file;
   std::optional<model::Secret> vault_password;          ///< used instead of a file
   std::vector<std::filesystem::path> more_inventories;  ///< later ones win

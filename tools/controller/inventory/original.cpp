@@ -53,6 +53,7 @@ model::Result<model::Cluster> readable_original(model::Cluster original, const m
     return cannot_copy(mounted_at + " is no absolute path",
                        "give --repository as the nodes see it");
   if (!mounted_at.empty()) backup.target = mounted_at;
+  backup.node.clear();
   if (settings::parse_backup_host(backup.target))
     return cannot_copy(
         "a key for the backup host could also write there",

@@ -44,6 +44,11 @@ Result<ClientLogin> complete_login(const Cluster& cluster, ClientLogin wanted) {
   if (wanted.user == server.superuser && !server.superuser_from_network)
     return cannot_log_in("the superuser may not log in from the network",
                          "on the primary, run: sudo -u postgres psql");
+  if (wanted.port == ClientPort::pooled && !cluster.pooler.admits_all &&
+      !std::ranges::contains(cluster.pooler.users, wanted.user))
+    return cannot_log_in(
+        "PgBouncer does not admit " + wanted.user,
+        "leave --pooled out, or add the role to pgmahout_pgbouncer_users and run pgmahout apply");
   if (wanted.database.empty()) wanted.database = database_for(cluster, wanted.user);
   return wanted;
 }

@@ -51,11 +51,9 @@ struct NewInventory {
   std::string synchronous;
   Stack stack = Stack::pgpool;
   std::string ssh_user;
-  Repository repository = Repository::pgdg;
-  std::string pgpool_version = "4.7";
-  bool has_monitoring = true;
-  bool pgpool_has_hole = false;  ///< so clients are kept off it
-  bool pgbouncer_crashes = false;
+  std::string system;          ///< of the hosts; empty: unknown
+  bool names_version = false;  ///< the user has chosen it
+  bool takes_pgdg = false;
   std::vector<std::string> cautions;     ///< about the choice of packages
   std::optional<AdoptedServer> adopted;  ///< nullopt: a new server is created
   OtherSite other_site;
@@ -73,7 +71,9 @@ struct MadeInventory {
   std::vector<std::string> files;      ///< relative to the directory
   std::string vault_password_file;     ///< where the vault's password is
   bool vault_password_is_new = false;  ///< it was generated, and its file is in the directory
-  std::vector<std::string> warnings;   ///< the cautions, and those of validation
+  bool closes_pgpool = false;
+  bool lacks_pooler = false;
+  std::vector<std::string> warnings;  ///< the cautions, and those of validation
 };
 
 }  // namespace pgmahout::model

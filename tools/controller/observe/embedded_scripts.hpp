@@ -9,6 +9,7 @@ namespace pgmahout::scripts {
 [[nodiscard]] std::string_view as_root_if_allowed();
 [[nodiscard]] std::string_view authorize_key();
 [[nodiscard]] std::string_view collect_logs();
+[[nodiscard]] std::string_view describe_host();  ///< of the role cluster_facts
 [[nodiscard]] std::string_view describe_machine();
 [[nodiscard]] std::string_view describe_packages();
 [[nodiscard]] std::string_view describe_server();

@@ -1,10 +1,9 @@
 #include "controller/observe/host_system.hpp"
 
 #include <array>
-#include <sstream>
 #include <string_view>
 
-#include "controller/model/platforms.hpp"
+#include "controller/observe/embedded_scripts.hpp"
 
 namespace pgmahout::observe {
 
@@ -41,23 +40,8 @@ std::string system_in_greeting(const std::string& greeting) {
   return {};
 }
 
-// Debian testing has no VERSION_ID.
-ports::Command system_question() {
-  return {.argv = {"sh", "-c",
-                   ". /etc/os-release; [ \"$VERSION_CODENAME\" != forky ] || VERSION_ID=14; "
-                   "echo \"system $ID $VERSION_ID\""}};
-}
-
-std::string read_system(const std::string& answer) {
-  // A login script may have printed something before.
-  const auto begin = answer.rfind("system ");
-  if (begin == std::string::npos) return {};
-  std::istringstream words(answer.substr(begin));
-  std::string mark;
-  std::string os_id;
-  std::string os_version;
-  words >> mark >> os_id >> os_version;
-  return model::system_id(os_id, os_version);
+ports::Command host_question() {
+  return {.argv = {"sh", "-s"}, .input = std::string(scripts::describe_host())};
 }
 
 }  // namespace pgmahout::observe

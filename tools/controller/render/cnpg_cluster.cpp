@@ -111,7 +111,6 @@ model::Result<Object> pod_rules(const Subject& subject) {
   HbaBlock clients;
   for (const auto& network : subject.admitted_networks())
     clients.lines.push_back({"host", "all", "all", network, "scram-sha-256", ""});
-  if (clients.lines.empty()) clients.lines = {{"host", "all", "all", "all", "scram-sha-256", ""}};
   clients.lines.push_back({"host", "all", "all", "all", "reject", ""});
   const auto admitted = with_hashed_roles(clients, cluster);
   if (!admitted) return std::unexpected(admitted.error());

@@ -51,9 +51,8 @@ Objects pooler_objects(const Subject& subject) {
     pgbouncer["parameters"]["client_tls_sslmode"] = "require";
   for (const auto& network : subject.admitted_networks())
     pgbouncer["pg_hba"].push_back("host all all " + network + " md5");
-  if (pgbouncer.contains("pg_hba"))
-    for (const char* others : {"0.0.0.0/0", "::/0"})
-      pgbouncer["pg_hba"].push_back(fmt::format("host all all {} reject", others));
+  for (const char* others : {"0.0.0.0/0", "::/0"})
+    pgbouncer["pg_hba"].push_back(fmt::format("host all all {} reject", others));
   return {object_of("Pooler", subject.name("pooler"),
                     {{"cluster", of_cluster(subject)},
                      {"instances", 2},

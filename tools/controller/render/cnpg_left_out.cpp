@@ -77,8 +77,6 @@ void omit_content(const Subject& subject, Omissions& out) {
           "access rules of the type local");
   out.add(subject.cluster.pooler.wanted && !postgresql.hba_rules.empty(),
           "pgmahout_postgresql_hba at the Pooler: its rules see the Pooler's address");
-  out.add(subject.cluster.kubernetes.networks.empty(),
-          "the limit on clients' addresses: set pgmahout_kubernetes_networks for it");
   if (subject.origin) {
     auto extensions = subject.origin->source.extensions;
     for (const char* known : {"plpgsql", "pgpool_recovery"}) std::erase(extensions, known);

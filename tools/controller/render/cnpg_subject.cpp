@@ -24,7 +24,6 @@ bool Subject::has_object_store() const {
 
 std::vector<std::string> Subject::admitted_networks() const {
   std::vector<std::string> all;
-  if (cluster.kubernetes.networks.empty()) return all;
   for (const auto& networks : {cluster.kubernetes.networks, client_networks(cluster)})
     for (const auto& each : networks) all.push_back(each.contains('/') ? each : host_network(each));
   return all;

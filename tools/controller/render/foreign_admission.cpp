@@ -19,6 +19,11 @@ model::Result<std::string> foreign_admission(const model::Cluster& cluster,
     return std::unexpected(model::Error{.kind = model::ErrorKind::usage,
                                         .what = "this is for pgmahout_migrates_from only",
                                         .hint = "site.yml admits a second site by itself"});
+  if (cluster.other_site.authorities.empty())
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::invalid,
+        .what = "pgmahout_migrates_from_ca is not set, so any host could pose as an old server",
+        .hint = "set it to the CA of their certificates, or to none if they have no TLS"});
   auto bare = cluster;
   bare.postgresql.users.clear();
   std::string script = "-- Run this with psql on the primary, as a superuser.\nBEGIN;\n";

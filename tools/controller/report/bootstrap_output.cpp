@@ -150,7 +150,10 @@ std::string welcome_text(const model::Cluster& cluster, const std::vector<std::s
       "  pgmahout connection-string{2}    prints what your application needs\n",
       cluster.name, fmt::join(model::entrance_hosts(cluster), ", "), options);
   if (!cluster.backup.wanted())
-    text += "There are NO BACKUPS yet: set pgmahout_backup_target, and run bootstrap again.\n";
+    text += "There are NO BACKUPS: set pgmahout_backup_target, and run bootstrap again.\n";
+  else if (!cluster.backup.node.empty() && cluster.second_repository.target.empty())
+    text += "Backups lie only on " + cluster.backup.node +
+            ": name a place outside the nodes in pgmahout_backup_target.\n";
   if (cluster.monitoring.kind == model::Monitors::off)
     text += "Nobody gets alerts yet: set pgmahout_monitoring and pgmahout_alert_receivers.\n";
   else if (cluster.monitoring.kind == model::Monitors::prometheus &&

@@ -54,7 +54,7 @@ class ClientRoute {
         hosts_(model::entrance_hosts(cluster)),
         port_(cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port),
         needs_primary_(cluster.proxy.wanted && login_.port == model::ClientPort::primary),
-        verifies_(cluster.tls.mode == model::TlsMode::required) {
+        verifies_(cluster.has_verifiable_servers()) {
     constexpr std::int64_t kHeldLoginSeconds = 10;
     if (login_.port == model::ClientPort::read_only) port_ = cluster.proxy.read_port;
     if (login_.port != model::ClientPort::pooled) return;
@@ -229,7 +229,7 @@ model::ConnectionText connection_text(const model::Cluster& cluster,
           .servers = route.straight_to_servers(cluster).psql(),
           .pooled = cluster.pooler.wanted ? at(model::ClientPort::pooled).psql() : "",
           .through = entrance_name(cluster),
-          .authority = cluster.tls.mode == model::TlsMode::required};
+          .authority = cluster.has_verifiable_servers()};
 }
 
 std::vector<std::string> driver_names() {

@@ -35,18 +35,17 @@ std::string adopted_text(const model::NewInventory& asked) {
          list_of("Notes:", asked.adopted->notes);
 }
 
-std::string closed_ports_text(const model::NewInventory& asked) {
+std::string closed_ports_text(const model::MadeInventory& made) {
   std::vector<std::string> lines;
-  if (asked.pgpool_has_hole)
+  if (made.closes_pgpool)
     lines.insert(lines.end(),
                  {"9999: this system's Pgpool-II has a security hole. To open it all the same,",
                   "      name the clients' networks in pgmahout_pgpool_networks."});
-  if (asked.pgbouncer_crashes)
+  if (made.lacks_pooler)
     lines.insert(lines.end(),
                  {"6432: this system's PgBouncer crashes when some drivers cancel a query. To use",
                   "      it all the same, set pgmahout_pgbouncer: true."});
-  return list_of("\nClients use port 5000. These are closed, in group_vars/postgres/ports.yml:",
-                 lines);
+  return list_of("\nClients use port 5000. These are closed:", lines);
 }
 
 std::string advice_on_the_vault(const model::MadeInventory& made) {
@@ -65,12 +64,13 @@ std::string advice_on_the_vault(const model::MadeInventory& made) {
 std::string made_inventory_text(const model::MadeInventory& made) {
   const auto& asked = made.inventory;
   std::string text =
-      "created " + made.directory + ": cluster " + asked.cluster_name + ", PostgreSQL " +
-      asked.postgresql_version + " on " + std::to_string(asked.nodes.size()) + " nodes" +
+      "created " + made.directory + ": cluster " + asked.cluster_name + ", PostgreSQL" +
+      (asked.names_version || !asked.system.empty() ? " " + asked.postgresql_version : "") +
+      " on " + std::to_string(asked.nodes.size()) + " nodes" +
       (asked.nodes.back().witness ? " with the witness " + asked.nodes.back().name : "") +
       (asked.vip.empty() ? "" : ", virtual IP " + asked.vip) + " in " + asked.network + "\n";
   for (const auto& file : made.files) text += "  " + file + "\n";
-  text += adopted_text(asked) + closed_ports_text(asked);
+  text += adopted_text(asked) + closed_ports_text(made);
   text += "\n" + advice_on_the_vault(made) + "\nNext:\n";
   for (const auto& command : next_commands(made)) text += "  " + command + "\n";
   return text + "pgmahout also accepts --vault-password-file instead of the variable.\n";

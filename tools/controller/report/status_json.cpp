@@ -91,6 +91,7 @@ std::string status_json(const model::ClusterStatus& status, int exit_code) {
   ordered_json document{{"version", 1},
                         {"cluster", status.cluster},
                         {"exit_code", exit_code},
+                        {"verdict", verdict(status)},
                         {"primary", or_null(status.primary)},
                         {"leader", or_null(status.leader)},
                         {"quorum", status.quorum},

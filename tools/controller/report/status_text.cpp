@@ -179,7 +179,7 @@ std::string status_text(const ClusterStatus& status, const TextStyle& style) {
                            pause_line(status, style) + "\n" +
                            table_text(table_of(status), style.width) + "\n" + tags_text(status) +
                            slots_text(status, style);
-  return text + (status.findings.empty() ? "all is well\n" : findings_text(status.findings, style));
+  return text + findings_text(status.findings, style) + verdict(status) + "\n";
 }
 
 }  // namespace pgmahout::report

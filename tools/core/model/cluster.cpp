@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "model/lower_case.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::model {
@@ -46,6 +47,12 @@ const Node& Cluster::initial_primary() const {
   const auto found = std::ranges::find(nodes, true, &Node::initial_primary);
   if (found == nodes.end()) throw std::logic_error("a validated cluster has an initial primary");
   return *found;
+}
+
+bool Cluster::has_verifiable_servers() const {
+  const auto given = with_lower_case_names(postgresql.settings);
+  return tls.mode != TlsMode::off && !tls.authorities.empty() && !given.contains("ssl") &&
+         !given.contains("ssl_cert_file");
 }
 
 }  // namespace pgmahout::model

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <ranges>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -241,6 +242,9 @@ struct Pooler {
   std::uint16_t port = 6432;
   int pool_size = 0;             ///< server sessions of one node for one database; 0: derived
   bool shares_sessions = false;  ///< pool_size counts for a role in all databases together
+  Version version;               ///< its branch
+  bool admits_all = true;        ///< false: only `users`
+  std::vector<std::string> users;
 };
 
 /// The one address of clients, beside Cluster::vip. See model/entrance.hpp.
@@ -269,7 +273,7 @@ struct MailServer {
 /// Monitoring and alerting.
 struct Monitoring {
   Monitors kind = Monitors::off;
-  std::string network;              ///< may query the exporters and Prometheus, besides the nodes
+  std::string network;              ///< may query the exporters too; commas between several
   std::string user = "prometheus";  ///< the role that the exporter logs in as
   std::uint16_t node_exporter_port = 9100;
   std::uint16_t postgres_exporter_port = 9187;
@@ -279,20 +283,24 @@ struct Monitoring {
   Secret receivers;                             ///< comma-separated mail addresses and webhooks
   Secret heartbeat;  ///< a webhook called at regular intervals; empty: none
   MailServer mail;
+  bool has_receivers = false;     ///< for the nodes' description, which has no secrets
+  bool may_reach_nobody = false;  ///< the user accepts that
 
   [[nodiscard]] bool wanted() const { return kind != Monitors::off; }
   [[nodiscard]] bool has_prometheus() const { return kind == Monitors::prometheus; }
 };
 
-/// The repository for backups and archived WAL, outside the nodes, and the backup schedule.
+/// The repository for backups and archived WAL, and the backup schedule.
 struct Backup {
-  std::string target;       ///< a mounted directory, https://HOST/BUCKET or ssh://HOST/DIRECTORY
-  std::string region;       ///< of the object store
-  std::string authorities;  ///< PEM of the CAs of its certificate; empty: the system's
-  Secret key;               ///< access key of the object store
-  Secret secret;            ///< secret key of the object store
-  Secret passphrase;        ///< encrypts the repository
-  Secret copy_key;          ///< reads the object store of the cluster that this one is a copy of
+  std::string target;  ///< a mounted directory, https://HOST/BUCKET or ssh://HOST/DIRECTORY
+  std::string node;    ///< that HOST, if it is a node
+  bool may_stay_on_nodes = false;  ///< the user accepts that, or having none
+  std::string region;              ///< of the object store
+  std::string authorities;         ///< PEM of the CAs of its certificate; empty: the system's
+  Secret key;                      ///< access key of the object store
+  Secret secret;                   ///< secret key of the object store
+  Secret passphrase;               ///< encrypts the repository
+  Secret copy_key;  ///< reads the object store of the cluster that this one is a copy of
   Secret copy_secret;
   Schedule full;
   Schedule difference;  ///< differential backups
@@ -355,6 +363,8 @@ struct Cluster {
   Kubernetes kubernetes;
   OtherSite other_site;
   std::vector<Node> nodes;  ///< by id
+  /// The settings whose defaults depend on the hosts, if those were not asked.
+  std::set<std::string> guessed;
 
   [[nodiscard]] const Node& at(int id) const { return nodes.at(static_cast<std::size_t>(id)); }
   /// The node with that id, or null.
@@ -363,6 +373,10 @@ struct Cluster {
   [[nodiscard]] const Node* find(const std::string& node_name) const;
   /// The witness, or null.
   [[nodiscard]] const Node* witness() const;
+  /// The node on which the backups lie, or null.
+  [[nodiscard]] const Node* repository_node() const {
+    return backup.is_second ? nullptr : find(backup.node);
+  }
   /// The last node that may become primary. The rules of the inventory leave two.
   [[nodiscard]] const Node& last_successor() const;
 
@@ -386,6 +400,9 @@ struct Cluster {
   [[nodiscard]] bool has_outside_replicas() const {
     return !kubernetes.networks.empty() || other_site.exists();
   }
+
+  /// Whether a client can verify the servers by Tls::authorities, also where it need not.
+  [[nodiscard]] bool has_verifiable_servers() const;
 
   /// All networks of the nodes.
   [[nodiscard]] std::vector<std::string> networks() const;

@@ -24,6 +24,22 @@ Severity worst(const ClusterStatus& status) {
   return worst;
 }
 
+std::string verdict(const ClusterStatus& status) {
+  if (worst(status) == Severity::critical) return "the cluster is NOT well";
+  if (worst(status) == Severity::unknown) return "the state of the cluster is not known";
+  const bool follows = status.site && status.site->follows;
+  const std::string state = follows ? "this site follows" : "the cluster runs";
+  if (!follows && !status.readiness.no_failover.empty())
+    return state + ", but a failover would NOT work";
+  if (worst(status) == Severity::warning) return state + ", but needs attention";
+  if (!status.readiness.no_rejoin.empty() ||
+      std::ranges::any_of(status.logical_slots,
+                          [](const SlotFate& each) { return !each.obstacle.empty(); }))
+    return state + ", but a failover would need your help afterwards";
+  if (!status.findings.empty()) return state + ", with the notes above";
+  return follows ? state : "all is well";
+}
+
 ExitCode exit_code(const ClusterStatus& status) {
   switch (worst(status)) {
     case Severity::note:

@@ -126,6 +126,9 @@ struct ClusterStatus {
 /// The worst of the findings; note when there is none.
 [[nodiscard]] Severity worst(const ClusterStatus& status);
 
+/// The last line of the status, which no other line contradicts.
+[[nodiscard]] std::string verdict(const ClusterStatus& status);
+
 /// 0: the worst finding is a note; 7: it is of severity unknown; else 1.
 [[nodiscard]] ExitCode exit_code(const ClusterStatus& status);
 

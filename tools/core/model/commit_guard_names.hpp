@@ -14,6 +14,8 @@ inline constexpr const char* kIsStrict = "pgmahout.strict";
 
 /// Set in every session of a server that has the library.
 inline constexpr const char* kIsLoaded = "pgmahout.commit_guard";
+/// PgBouncer's first statement sets it to the parameters that it tracks, with blanks between them.
+inline constexpr const char* kPooled = "pgmahout.pooled";
 /// A node's own WAL receiver sends it. It lies in no file that a copy could take along.
 inline constexpr const char* kSignature = "pgmahout.own_receiver";
 inline constexpr const char* kSigningOptions = "-c pgmahout.own_receiver=on";

@@ -25,6 +25,10 @@ void for_each_deployed(auto& cluster, const auto& visit) {
   visit("pgmahout_postgresql_data_directory", cluster.postgresql.data_directory);
   visit("pgmahout_pgpool_port", cluster.pgpool.port);
   visit("pgmahout_backup_target", cluster.backup.target);
+  visit("backup_node", cluster.backup.node);
+  visit("second_backup_target", cluster.second_repository.target);
+  visit("monitoring", cluster.monitoring.kind);
+  visit("has_alert_receivers", cluster.monitoring.has_receivers);
   visit("pgmahout_haproxy", cluster.proxy.wanted);
   if (!cluster.proxy.wanted) return;  // its ports are not deployed then
   visit("pgmahout_write_port", cluster.proxy.write_port);
@@ -81,7 +85,7 @@ std::vector<std::string> take_deployed_settings(Cluster& cluster, const Reports&
   std::vector<std::string> replaced;
   const std::string named = setting_text(cluster.postgresql.version.major_number);
   const std::string running = agreed_value(reports, "pgmahout_postgresql_version").value_or(named);
-  if (running != named)
+  if (running != named && !cluster.guessed.contains("pgmahout_postgresql_version"))
     replaced.push_back("the nodes run PostgreSQL " + running + ", and the inventory names " +
                        named + "; site.yml refuses to run until they agree");
   for_each_deployed(cluster, [&](const std::string& key, auto& value) {
@@ -91,7 +95,8 @@ std::vector<std::string> take_deployed_settings(Cluster& cluster, const Reports&
     read_setting(*deployed, value);
     const bool goes_with_version =
         running != named && (key.ends_with("_version") || key.ends_with("_directory"));
-    if (setting_text(value) != written && !goes_with_version)
+    if (setting_text(value) != written && !goes_with_version && key.starts_with("pgmahout_") &&
+        !cluster.guessed.contains(key))
       replaced.push_back(key + " is \"" + *deployed + "\" on the nodes; the inventory's \"" +
                          written + "\" takes effect with the next run of site.yml");
   });

@@ -86,6 +86,7 @@ void stored_fields(Postgresql& postgresql, auto& visit) {
   visit("extensions", postgresql.extensions);
   visit.optional("archive_size", postgresql.archive_size);
   visit.optional("archive_timeout", postgresql.archive_timeout, postgresql.archive_timeout > 0);
+  visit.optional("superuser_from_network", postgresql.superuser_from_network);
   visit.optional("instance", postgresql.instance, postgresql.instance != "main");
   visit.optional("logical_slots", postgresql.logical_slots, postgresql.logical_slots);
 }
@@ -119,6 +120,8 @@ void stored_fields(Pooler& pooler, auto& visit) {
   visit("port", pooler.port);
   visit("pool_size", pooler.pool_size);
   visit.optional("shares_sessions", pooler.shares_sessions, pooler.shares_sessions);
+  visit.optional("version", pooler.version);
+  pooler.admits_all = !visit.optional("users", pooler.users, !pooler.admits_all);
 }
 
 void stored_fields(Entrance& entrance, auto& visit) {
@@ -135,6 +138,7 @@ void stored_fields(Patroni& patroni, auto& visit) {
 
 void stored_fields(Backup& backup, auto& visit) {
   visit("target", backup.target);
+  visit.optional("node", backup.node, !backup.node.empty());
   visit("full", backup.full);
   visit("difference", backup.difference);
   visit("keep_days", backup.keep_days);
@@ -153,6 +157,7 @@ void stored_fields(OtherSite& site, auto& visit) {
   visit("addresses", site.addresses);
   visit("begins_as_follower", site.begins_as_follower);
   visit("foreign", site.is_foreign);
+  visit.optional("verified", site.is_verified, site.is_verified);
 }
 
 void stored_fields(Monitoring& monitoring, auto& visit) {
@@ -161,6 +166,7 @@ void stored_fields(Monitoring& monitoring, auto& visit) {
   visit("user", monitoring.user);
   visit.optional("node_exporter_port", monitoring.node_exporter_port);
   visit.optional("postgres_exporter_port", monitoring.postgres_exporter_port);
+  visit.optional("has_receivers", monitoring.has_receivers, monitoring.has_receivers);
   const bool has_prometheus = monitoring.has_prometheus();
   visit.optional("prometheus_port", monitoring.prometheus_port, has_prometheus);
   visit.optional("alertmanager_port", monitoring.alertmanager_port, has_prometheus);
@@ -259,6 +265,10 @@ void stored_fields(Cluster& cluster, auto& visit) {
   visit.optional("second_repository", cluster.second_repository,
                  !cluster.second_repository.target.empty());
   visit.optional("monitoring", cluster.monitoring, cluster.monitoring.wanted());
+  visit.optional("accepts_backups_on_nodes", cluster.backup.may_stay_on_nodes,
+                 cluster.backup.may_stay_on_nodes);
+  visit.optional("accepts_no_alerts", cluster.monitoring.may_reach_nobody,
+                 cluster.monitoring.may_reach_nobody);
 }
 
 class FieldWriter {

@@ -69,6 +69,7 @@ struct Layout {
 
 /// The trusted CA certificates, and each server's certificate with its key.
 inline constexpr const char* kAuthoritiesFile = "/ca.crt";
+inline constexpr const char* kOtherSiteAuthoritiesFile = "/other_site_ca.crt";
 inline constexpr const char* kPostgresqlCertificateFile = "/postgresql.pem";
 inline constexpr const char* kPgpoolCertificateFile = "/pgpool.pem";
 

@@ -6,10 +6,9 @@ namespace pgmahout::model {
 
 // Only pgdg has a package of the extension. With another source, the user preloads it.
 SlotCopier slot_copier(const Cluster& cluster) {
-  constexpr int kFirstThatCopies = 17;
   const auto& postgresql = cluster.postgresql;
   if (!postgresql.logical_slots) return SlotCopier::none;
-  if (postgresql.version.major_number >= kFirstThatCopies) return SlotCopier::postgresql;
+  if (postgresql.version.major_number >= kFirstThatCopiesSlots) return SlotCopier::postgresql;
   const bool is_there =
       cluster.repository == Repository::pgdg ||
       with_lower_case_names(postgresql.settings)["shared_preload_libraries"].contains(

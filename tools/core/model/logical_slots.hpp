@@ -6,6 +6,8 @@
 
 namespace pgmahout::model {
 
+inline constexpr int kFirstThatCopiesSlots = 17;
+
 /// The means by which the primary's logical slots reach the standbys.
 enum class SlotCopier : std::uint8_t {
   none,

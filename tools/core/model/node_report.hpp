@@ -97,6 +97,7 @@ struct BackupNote {
   std::string cluster;         ///< the system identifier that the survey was about
   std::uint32_t timeline = 0;  ///< the highest that the repository has of it
   std::string now;             ///< by the node's clock
+  std::string shortened;       ///< when backups on this node last gave way to its data
 };
 
 /// A node's last test restore.

@@ -41,7 +41,7 @@ bool share_a_repository(const Cluster& one, const Cluster& other) {
     return !target.empty() &&
            (target == other.backup.target || target == other.second_repository.target);
   };
-  return one.name == other.name &&
+  return one.name == other.name && one.backup.node.empty() &&
          (is_others(one.backup.target) || is_others(one.second_repository.target));
 }
 

@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "model/entrance.hpp"
+#include "model/seeded_p256.hpp"
 
 namespace pgmahout::model {
 
@@ -102,15 +103,17 @@ struct Draft {
   std::int64_t days;
   std::vector<std::pair<int, std::string>> extensions;
   Secret seed;  // empty: the key is random
+  bool is_for_clients = false;
 };
 
 // Seeded certificates must not depend on the day of rendering: they last from 2020 for 100 years.
 constexpr std::int64_t kSeededSince = 1'580'428'800;
 constexpr std::int64_t kSeededDays = 100LL * 365;
 
-// Seeded keys are Ed25519, whose signatures are deterministic too.
+// Seeded keys for the nodes alone are Ed25519, whose signatures are deterministic too.
 Key key_for(const Draft& draft) {
   if (draft.seed.empty()) return Key(EVP_EC_gen("P-256"));
+  if (draft.is_for_clients) return Key(seeded_p256_key(draft.seed));
   const std::string& seed = draft.seed.reveal();
   return Key(EVP_PKEY_new_raw_private_key(
       EVP_PKEY_ED25519, nullptr, reinterpret_cast<const unsigned char*>(seed.data()), seed.size()));
@@ -167,6 +170,7 @@ Result<CertificateAndKey> signed_draft(const Draft& draft, X509* issuer, EVP_PKE
   const Certificate certificate(X509_new());
   if (!key || !certificate) return std::unexpected(libcrypto_failure());
   X509* const signer = issuer == nullptr ? certificate.get() : issuer;
+  EVP_PKEY* const signing = issuer_key == nullptr ? key.get() : issuer_key;
   constexpr long kVersion3 = 2;
   const bool made =
       X509_set_version(certificate.get(), kVersion3) == 1 &&
@@ -174,8 +178,10 @@ Result<CertificateAndKey> signed_draft(const Draft& draft, X509* issuer, EVP_PKE
       X509_set_issuer_name(certificate.get(), X509_get_subject_name(signer)) == 1 &&
       X509_set_pubkey(certificate.get(), key.get()) == 1 && set_serial(certificate.get()) &&
       add_extensions(certificate.get(), signer, draft) &&
-      X509_sign(certificate.get(), issuer_key == nullptr ? key.get() : issuer_key,
-                draft.seed.empty() ? EVP_sha256() : nullptr) > 0;
+      X509_sign(certificate.get(), signing,
+                EVP_PKEY_is_a(signing, "ED25519") == 1 ? nullptr : EVP_sha256()) > 0 &&
+      (draft.seed.empty() || EVP_PKEY_is_a(signing, "EC") != 1 ||
+       sign_repeatably(certificate.get(), signing));
   if (!made) return std::unexpected(libcrypto_failure());
   return as_text(certificate.get(), key.get());
 }
@@ -239,6 +245,21 @@ Result<CertificateAndKey> new_authority(const std::string& cluster_name, std::in
 Result<CertificateAndKey> seeded_authority(const Secret& seed) {
   return signed_draft(authority_draft("pgmahout members", kSeededDays, seed), nullptr, nullptr,
                       kSeededSince);
+}
+
+Result<CertificateAndKey> derived_authority(const Secret& seed) {
+  auto draft = authority_draft("pgmahout cluster", kSeededDays, seed);
+  draft.is_for_clients = true;
+  return signed_draft(draft, nullptr, nullptr, kSeededSince);
+}
+
+Result<CertificateAndKey> derived_certificate(const CertificateAndKey* authority,
+                                              const Secret& seed, const ServerNames& names) {
+  auto draft = leaf_draft(names, "serverAuth", kSeededDays, seed);
+  draft.is_for_clients = true;
+  if (authority == nullptr) return signed_draft(draft, nullptr, nullptr, kSeededSince);
+  return signed_draft(draft, first_certificate(authority->certificate).get(),
+                      read_key(authority->key).get(), kSeededSince);
 }
 
 Result<CertificateAndKey> seeded_member(const CertificateAndKey& authority, const Secret& seed,

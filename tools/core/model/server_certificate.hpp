@@ -42,6 +42,14 @@ struct ServerNames {
 /// and need not be stored. Errors: failed.
 [[nodiscard]] Result<CertificateAndKey> seeded_authority(const Secret& seed);
 
+/// The same with a key of P-256, which every driver accepts.
+[[nodiscard]] Result<CertificateAndKey> derived_authority(const Secret& seed);
+
+/// A server's certificate in that way; self-signed if `authority` is null.
+[[nodiscard]] Result<CertificateAndKey> derived_certificate(const CertificateAndKey* authority,
+                                                            const Secret& seed,
+                                                            const ServerNames& names);
+
 /// A certificate for both server and client use, derived from a seed in the same way.
 [[nodiscard]] Result<CertificateAndKey> seeded_member(const CertificateAndKey& authority,
                                                       const Secret& seed, const ServerNames& names);

@@ -58,7 +58,7 @@ ServicePorts postgres_exporter_ports(const Cluster& cluster) {
 
 ServicePorts prometheus_ports(const Cluster& cluster) {
   return {{"pgmahout_prometheus_port", cluster.monitoring.prometheus_port, "prometheus",
-           Callers::monitoring}};
+           Callers::clients}};
 }
 
 ServicePorts alertmanager_ports(const Cluster& cluster) {

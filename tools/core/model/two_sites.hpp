@@ -18,7 +18,9 @@ namespace pgmahout::model {
 struct OtherSite {
   std::vector<std::string> addresses;  ///< of its servers; empty: there is no other site
   bool begins_as_follower = false;     ///< of this site, when it is built
-  bool is_foreign = false;  ///< another tool runs it, so it neither follows nor holds itself down
+  bool is_foreign = false;   ///< another tool runs it, so it neither follows nor holds itself down
+  bool is_verified = false;  ///< a foreign one, by kOtherSiteAuthoritiesFile
+  std::string authorities = {};  ///< that file's content, "none", or empty if the user has not said
 
   [[nodiscard]] bool exists() const { return !addresses.empty(); }
   [[nodiscard]] bool may_follow_us() const { return exists() && !is_foreign; }
@@ -96,6 +98,7 @@ struct SiteNote {
   std::optional<std::int64_t> behind_bytes;
   std::optional<std::int64_t> behind_ms;  ///< the follower has all that is older
   std::string obstacle;                   ///< why it does not stream
+  bool has_other_access = false;          ///< than the other site's primary
 };
 
 }  // namespace pgmahout::model

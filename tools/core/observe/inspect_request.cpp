@@ -52,7 +52,9 @@ InspectRequest read(const json& document) {
       .kernel = document.at("kernel").get<std::vector<std::string>>(),
       .logins = {},
       .authorities_file = document.value("authorities_file", ""),
-      .proxy_ports = document.value("proxy_ports", std::vector<std::uint16_t>{})};
+      .proxy_ports = document.value("proxy_ports", std::vector<std::uint16_t>{}),
+      .pooler_port = document.value("pooler_port", std::uint16_t{0}),
+      .pooler_password = model::Secret(document.value("pooler_password", ""))};
   if (document.contains("stack"))
     request.stack = model::enumerator(document, "stack", model::Stack::patroni);
   for (const json& login : document.at("logins")) request.logins.push_back(login_from_json(login));
@@ -90,6 +92,8 @@ json request_to_json(const InspectRequest& request) {
           {"logins", logins},
           {"authorities_file", request.authorities_file},
           {"proxy_ports", request.proxy_ports},
+          {"pooler_port", request.pooler_port},
+          {"pooler_password", request.pooler_password.reveal()},
           {"stack", request.stack}};
 }
 

@@ -41,6 +41,8 @@ struct InspectRequest {
   std::vector<LoginRequest> logins;
   std::string authorities_file;            ///< as in SqlTarget
   std::vector<std::uint16_t> proxy_ports;  ///< HAProxy's client ports
+  std::uint16_t pooler_port = 0;           ///< among them
+  model::Secret pooler_password;
   model::Stack stack = model::Stack::pgpool;
 };
 

@@ -23,6 +23,7 @@ struct SqlTarget {
   std::string passfile;          ///< empty: libpq's own rules
   model::Secret password;        ///< empty: by passfile, or none is needed
   std::string authorities_file;  ///< CA file; empty: unverified TLS if the server offers it
+  bool checks_name = true;       ///< in the certificate
   std::string options;  ///< settings::session_options(); empty: the role's own settings apply
   /// Tried if the server rejects `user`. With it, template1 stands in for a database that is gone
   /// or closed, and for postgres while one of its catalogs is locked.

@@ -13,6 +13,7 @@ namespace pgmahout::render {
 namespace {
 
 constexpr const char* kLoginToHost = "/ssh_to_backups";
+constexpr const char* kLoginToNode = "/ssh_to_primary";
 
 std::string store_authorities_file(const Subject& subject) {
   return subject.layout.etc + "/backup-ca" + subject.cluster.backup.suffix() + ".crt";
@@ -37,6 +38,15 @@ std::vector<Parameter> usual_options(const model::Backup& backup) {
 
 std::vector<Parameter> place_options(const Subject& subject) {
   const auto& backup = subject.cluster.backup;
+  if (const auto* keeper = subject.cluster.repository_node()) {
+    const Parameter path{"repo1-path", settings::repository_on_node(subject.cluster)};
+    if (keeper->name == subject.node.name) return {path};
+    return {{"repo1-host", keeper->address},
+            {"repo1-host-port", std::to_string(keeper->ssh_port)},
+            {"repo1-host-user", "postgres"},
+            path,
+            {"cmd-ssh", subject.layout.etc + kLoginToNode}};
+  }
   if (const auto host = settings::parse_backup_host(backup.target))
     return {{"repo1-host", host->host},
             {"repo1-host-port", std::to_string(host->port)},
@@ -114,14 +124,14 @@ RenderedFile script(const std::string& destination, const char* name, const Temp
 
 Files login(const Subject& subject) {
   const auto& layout = subject.layout;
-  const bool to_host = settings::parse_backup_host(subject.cluster.backup.target).has_value();
+  const bool to_host = settings::backup_host_of(subject.cluster).has_value();
   const auto words =
       words_of({{"key", layout.postgres_home + "/.ssh/id_ed25519_pgmahout"},
                 {"known_hosts", to_host ? layout.etc + "/backup_host_keys"
                                         : layout.postgres_home + "/.ssh/known_hosts"}});
   if (!words) return std::unexpected(words.error());
   return std::vector{
-      script(layout.etc + (to_host ? kLoginToHost : "/ssh_to_primary"), "backup_login", *words)};
+      script(layout.etc + (to_host ? kLoginToHost : kLoginToNode), "backup_login", *words)};
 }
 
 model::Result<TemplateData> words_of_host(const Subject& subject, const std::string& etc) {
@@ -205,10 +215,9 @@ Files backup(const Subject& subject) {
 }
 
 model::Result<std::optional<BackupHostFiles>> render_backup_host(const model::Cluster& whole) {
-  const auto cluster = settings::parse_backup_host(whole.backup.target)
-                           ? whole
-                           : model::with_second_repository(whole);
-  const auto host = settings::parse_backup_host(cluster.backup.target);
+  const auto cluster =
+      settings::backup_host_of(whole) ? whole : model::with_second_repository(whole);
+  const auto host = settings::backup_host_of(cluster);
   if (!host) return std::nullopt;
   const auto layout = model::layout_of(cluster, cluster.nodes.front());
   const Subject subject{cluster, cluster.nodes.front(), layout};

@@ -6,6 +6,7 @@
 #include "model/services.hpp"
 #include "render/access_list.hpp"
 #include "render/subject.hpp"
+#include "settings/scalars.hpp"
 
 namespace pgmahout::render {
 
@@ -31,6 +32,11 @@ std::optional<std::vector<std::string>> clients_of(std::string_view program,
                                                    const model::Cluster& cluster) {
   const auto& pgpool = cluster.pgpool;
   if (program == "haproxy" || program == "pgbouncer") return client_networks(cluster);
+  if (program == "prometheus") {
+    auto networks = cluster.networks();
+    networks.append_range(settings::words_between_commas(cluster.monitoring.network));
+    return networks;
+  }
   if (program == "pgpool" && (pgpool.is_for_nodes_only || !pgpool.networks.empty()))
     return pgpool.networks;
   return admitted_by_server(cluster);

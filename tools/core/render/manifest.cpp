@@ -9,6 +9,7 @@
 #include "model/stack.hpp"
 #include "model/synchronous.hpp"
 #include "render/roles.hpp"
+#include "settings/backup_target.hpp"
 #include "settings/session_settings.hpp"
 
 namespace pgmahout::render {
@@ -151,6 +152,8 @@ json to_json(const model::Cluster& cluster, const std::vector<RenderedHost>& hos
     node["has_server"] = host.node->has_server();
     node["is_backend"] = host.node->is_backend();
     node["confirms"] = cluster.confirms(*host.node);
+    if (cluster.repository_node() == host.node)
+      node["repository"] = settings::repository_on_node(cluster);
     auto layout = to_json(model::layout_of(cluster, *host.node));
     layout["session_options"] = settings::session_options(cluster);
     layout["node_role"] = model::kNodeRole;

@@ -8,6 +8,7 @@
 
 #include "model/entrance.hpp"
 #include "render/quote.hpp"
+#include "render/status_page.hpp"
 #include "render/subject.hpp"
 #include "render/template.hpp"
 #include "settings/scalars.hpp"
@@ -57,12 +58,30 @@ Service prometheus(const HostSubject& on) {
                       "--storage.tsdb.path=/var/lib/" + layout.prometheus_service,
                       "--storage.tsdb.retention.time=30d", "--storage.tsdb.retention.size=1GB",
                       fmt::format("--web.listen-address=:{}", cluster.monitoring.prometheus_port),
-                      "--web.external-url=http://" +
+                      "--web.config.file=" + on.directory() + "/web.yml",
+                      "--web.external-url=https://" +
                           place(host.seen_at, cluster.monitoring.prometheus_port) + "/",
                       "--web.user-assets=" + on.directory() + "/page"},
           .has_state = true,
           .reloads = true};
 }
+
+bool is_slack(const std::string& receiver) {
+  return receiver.starts_with("https://hooks.slack.com/");
+}
+
+// The heartbeat's comes last.
+Words webhooks_of(const model::Monitoring& monitoring) {
+  auto webhooks = settings::words_between_commas(monitoring.receivers.reveal());
+  std::erase_if(webhooks, [](const std::string& each) {
+    return !each.starts_with("http") || is_slack(each);
+  });
+  if (!monitoring.heartbeat.empty()) webhooks.push_back(monitoring.heartbeat.reveal());
+  return webhooks;
+}
+
+// Alertmanager has that port on the host's own address only.
+constexpr const char* kRelayAddress = "127.0.0.3";
 
 // As long as the Alertmanagers reach each other, only one sends each notification.
 Service alertmanager(const HostSubject& on) {
@@ -77,9 +96,15 @@ Service alertmanager(const HostSubject& on) {
                 "--cluster.advertise-address=" + place(host.address, peer_port)};
   for (const auto& other : host.all)
     if (other != host.address) options.push_back("--cluster.peer=" + place(other, peer_port));
+  constexpr const char* kProgram = "/usr/bin/prometheus-alertmanager";
+  const bool relays = !webhooks_of(cluster.monitoring).empty();
+  if (relays)
+    options.insert(options.begin(),
+                   {"-I", on.directory() + "/relay.py", on.directory() + "/webhooks", kRelayAddress,
+                    std::to_string(peer_port), kProgram});
   return {.name = layout.alertmanager_service,
           .description = "Alertmanager, which tells people",
-          .program = "/usr/bin/prometheus-alertmanager",
+          .program = relays ? "/usr/bin/python3" : kProgram,
           .options = std::move(options),
           .has_state = true,
           .reloads = true};
@@ -140,12 +165,13 @@ std::string alertmanager_yml(const HostSubject& on, const std::vector<Monitoring
   const auto& monitoring = on.cluster.monitoring;
   Words mails;
   Words slacks;
-  Words webhooks;
   for (const auto& receiver : settings::words_between_commas(monitoring.receivers.reveal()))
-    (receiver.starts_with("https://hooks.slack.com/") ? slacks
-     : receiver.starts_with("http")                   ? webhooks
-                                                      : mails)
-        .push_back(receiver);
+    if (is_slack(receiver) || !receiver.starts_with("http"))
+      (is_slack(receiver) ? slacks : mails).push_back(receiver);
+  Words webhooks = webhooks_of(monitoring);
+  for (std::size_t line = 0; line < webhooks.size(); ++line)
+    webhooks[line] =
+        fmt::format("http://{}:{}/{}", kRelayAddress, monitoring.alertmanager_peer_port, line);
   TemplateData data;
   add_mail_server(monitoring.mail, data);
   data.set("inhibitions", content_of(files, "inhibitions.yml"));
@@ -153,24 +179,40 @@ std::string alertmanager_yml(const HostSubject& on, const std::vector<Monitoring
   data.set("mails", rows_of(mails, "to"));
   data.set("has_slack", !slacks.empty());
   data.set("slacks", rows_of(slacks, "url"));
+  if (!monitoring.heartbeat.empty()) {
+    data.set("heartbeat", quote_yaml(webhooks.back()));
+    webhooks.pop_back();
+  }
   data.set("has_webhooks", !webhooks.empty());
   data.set("webhooks", rows_of(webhooks, "url"));
-  if (!monitoring.heartbeat.empty())
-    data.set("heartbeat", quote_yaml(monitoring.heartbeat.reveal()));
   return fill("alertmanager.yml", data);
 }
 
-std::vector<RenderedFile> configurations(const HostSubject& on) {
+Files configurations(const HostSubject& on) {
   const auto files = monitoring_files(on.cluster);
+  const auto certificate = page_certificate(on.cluster, on.host.address);
+  const auto access = page_access(on.cluster, on.directory() + "/page.pem");
+  if (!certificate || !access)
+    return std::unexpected(access ? certificate.error() : access.error());
   std::vector<RenderedFile> all{
       configuration(on, "prometheus.yml", prometheus_yml(on, files)),
       configuration(on, "alerts.yml", content_of(files, "alerts.yml")),
-      configuration(on, "page/index.html", content_of(files, "index.html")),
-      configuration(on, "alertmanager.yml", alertmanager_yml(on, files))};
-  all[2].on_change = OnChange::none;
-  all[3].group = "prometheus";
-  all[3].mode = "0640";
-  all[3].secret = true;
+      configuration(on, "page/index.html", content_of(files, "index.html"))};
+  all.back().on_change = OnChange::none;
+  const auto add_secret = [&](const char* name, std::string content) {
+    auto& file = all.emplace_back(configuration(on, name, std::move(content)));
+    file.group = "prometheus";
+    file.mode = "0640";
+    file.secret = true;
+  };
+  add_secret("alertmanager.yml", alertmanager_yml(on, files));
+  add_secret("page.pem", *certificate);
+  add_secret("web.yml", *access);
+  const auto webhooks = webhooks_of(on.cluster.monitoring);
+  if (webhooks.empty()) return all;
+  add_secret("webhooks", fmt::format("{}\n", fmt::join(webhooks, "\n")));
+  all.push_back(configuration(on, "relay.py", embedded_text("relay.py")));
+  all.back().on_change = OnChange::restart_monitoring;
   return all;
 }
 
@@ -277,10 +319,11 @@ model::Result<std::vector<RenderedFile>> monitoring_host_files(const model::Clus
                                                                const MonitoringHost& host) {
   const HostSubject on{cluster, layout, host};
   auto all = configurations(on);
+  if (!all) return all;
   for (const auto& service : {prometheus(on), alertmanager(on)}) {
     auto unit = unit_of(service);
     if (!unit) return std::unexpected(unit.error());
-    all.push_back(*std::move(unit));
+    all->push_back(*std::move(unit));
   }
   return all;
 }

@@ -343,8 +343,7 @@ Result<std::vector<HbaLine>> rules_for_clients(const model::Cluster& cluster) {
   return lines;
 }
 
-Files pg_hba(const Subject& subject) {
-  const auto& cluster = subject.cluster;
+Result<std::vector<HbaBlock>> server_rules(const model::Cluster& cluster) {
   const auto role = roles(cluster);
   if (!role) return std::unexpected(role.error());
   const auto users = of_users(cluster);
@@ -352,8 +351,7 @@ Files pg_hba(const Subject& subject) {
   if (!users || !clients) return std::unexpected(users ? clients.error() : users.error());
   const auto pools =
       pools_of_nodes(cluster, "Everybody who comes through Pgpool-II: from the nodes");
-  const auto map = ident(cluster, *role);
-  if (!pools || !map) return std::unexpected(pools ? map.error() : pools.error());
+  if (!pools) return std::unexpected(pools.error());
   std::vector blocks{local(cluster, *role), other_site(cluster), nodes(cluster, *role),
                      outside_replica_rules(cluster)};
   if (cluster.proxy.wanted)
@@ -361,8 +359,15 @@ Files pg_hba(const Subject& subject) {
                   {kept_from_proxy(cluster, *role), clients_of_proxy(cluster, *clients)});
   if (!cluster.adopt.empty()) blocks.push_back(*pools);
   blocks.insert(blocks.end(), users->begin(), users->end());
-  auto rules = hba_file(subject, "pg_hba.conf",
-                        fill("pg_hba.conf", hba_data(encrypted(std::move(blocks), cluster))));
+  return encrypted(std::move(blocks), cluster);
+}
+
+Files pg_hba(const Subject& subject) {
+  const auto& cluster = subject.cluster;
+  const auto blocks = server_rules(cluster);
+  const auto map = roles(cluster).and_then([&](const Roles& role) { return ident(cluster, role); });
+  if (!blocks || !map) return std::unexpected(blocks ? map.error() : blocks.error());
+  auto rules = hba_file(subject, "pg_hba.conf", fill("pg_hba.conf", hba_data(*blocks)));
   rules.secret = holds_secret(cluster.postgresql.hba_rules);
   return std::vector{std::move(rules), hba_file(subject, "pg_ident.conf", *map)};
 }

@@ -57,6 +57,9 @@ struct HbaBlock {
 /// The lines of pg_hba.conf that judge a client at the server's own port.
 [[nodiscard]] model::Result<std::vector<HbaLine>> rules_for_clients(const model::Cluster& cluster);
 
+/// All of pg_hba.conf.
+[[nodiscard]] model::Result<std::vector<HbaBlock>> server_rules(const model::Cluster& cluster);
+
 /// 127.0.0.1/32 and ::1/128
 [[nodiscard]] const std::vector<std::string>& loopback_addresses();
 

@@ -125,6 +125,8 @@ Section pgpool_pools(const Subject& subject) {
           .parameters = {{"num_init_children", std::to_string(settings::num_init_children(
                                                    subject.cluster, subject.node))},
                          {"max_pool", std::to_string(pgpool.max_pool)},
+                         // Further clients are refused at once, and do not hang.
+                         {"reserved_connections", "1"},
                          // With a lifetime every child would wake once a second to count it.
                          {"child_life_time", "0"},
                          // The server judges a role and its rights only when a session begins.

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "model/commit_guard_names.hpp"
 #include "render/proxied_access.hpp"
 #include "render/quote.hpp"
 #include "render/subject.hpp"
@@ -12,9 +13,15 @@ namespace {
 
 // PostgreSQL sees only HAProxy, so PgBouncer itself must judge a client's address and encryption.
 model::Result<std::string> pooler_rules(const model::Cluster& cluster) {
-  HbaBlock lookup{.title = "The role that looks passwords up is no client", .lines = {}};
-  for (const char* everybody : {"0.0.0.0/0", "::/0"})
-    lookup.lines.push_back({"host", "all", model::kPoolerRole, everybody, "reject", ""});
+  HbaBlock lookup{
+      .title =
+          "The role that looks passwords up is for the nodes' probes, and the console for nobody",
+      .lines = {}};
+  for (const auto& node : cluster_addresses(cluster))
+    lookup.lines.push_back({"host", "postgres", model::kPoolerRole, node, "scram-sha-256", ""});
+  for (const char* role : {model::kPoolerRole, "pgbouncer"})
+    for (const char* everybody : {"0.0.0.0/0", "::/0"})
+      lookup.lines.push_back({"host", "all", role, everybody, "reject", ""});
   auto sources = cluster_addresses(cluster);
   sources.insert(sources.end(), loopback_addresses().begin(), loopback_addresses().end());
   auto nodes = with_hashed_roles(by_password(sources), cluster);
@@ -27,6 +34,19 @@ model::Result<std::string> pooler_rules(const model::Cluster& cluster) {
               hba_data(encrypted({lookup, *nodes, clients_of_pool(*clients)}, cluster)));
 }
 
+// PgBouncer sets these for each client. It learns of them from the server's reports.
+std::string tracked_parameters(const model::Cluster& cluster) {
+  constexpr int kReportsReadOnly = 14;
+  constexpr int kReportsSearchPath = 18;
+  std::string names =
+      "application_name client_encoding DateStyle TimeZone standard_conforming_strings";
+  if (cluster.pooler.version >= model::Version{1, 20, 0}) names += " IntervalStyle";
+  if (cluster.pooler.version < model::Version{1, 26, 0}) return names;
+  const int server = cluster.postgresql.version.major_number;
+  if (server >= kReportsReadOnly) names += " default_transaction_read_only";
+  return server >= kReportsSearchPath ? names + " search_path" : names;
+}
+
 TemplateData pooler_data(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
   TemplateData data;
@@ -35,6 +55,8 @@ TemplateData pooler_data(const Subject& subject) {
   data.set("write_port", std::to_string(cluster.proxy.write_port));
   data.set("socket", layout.pooler_socket);
   data.set("role", model::kPoolerRole);
+  data.set("pooled", model::commit_guard::kPooled);
+  data.set("tracked", tracked_parameters(cluster));
   data.set("pool_size", std::to_string(settings::pooler_pool_size(cluster)));
   data.set("sessions_of_role", std::to_string(settings::pooler_sessions_of_role(cluster)));
   data.set("shares_sessions", cluster.pooler.shares_sessions);

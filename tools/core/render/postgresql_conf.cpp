@@ -252,6 +252,8 @@ Section logging() {
                          {"log_line_prefix", "%m [%p] %q%u@%d/%a "},
                          {"log_checkpoints", "on"},
                          {"log_lock_waits", "on"},
+                         {"log_min_duration_statement", "1s"},
+                         {"log_parameter_max_length", "0"},
                          {"log_replication_commands", "on"},
                          {"log_autovacuum_min_duration", "10min"},
                          {"log_timezone", "UTC"},

@@ -288,6 +288,11 @@ std::vector<std::string> shut_out_clients(const model::Cluster& cluster) {
         cluster.postgresql.port));
   if (cluster.pooler.wanted)
     add_pool(cluster.pooler.port, at_pooler(cluster, access_list(*server)));
+  if (const auto& pooler = cluster.pooler; pooler.wanted && !pooler.admits_all &&
+                                           pooler.users.size() == 1 &&
+                                           cluster.postgresql.users.size() > 1)
+    sentences.push_back(fmt::format("port {} admits only {}: see pgmahout_pgbouncer_users",
+                                    pooler.port, pooler.users.front()));
   if (model::traits_of(cluster).has_pools && !cluster.pgpool.is_for_nodes_only) {
     add_pool(cluster.pgpool.port, at_pgpool(cluster, access_list(*server)));
     if (std::ranges::contains(cluster.pgpool.hba_rules, "trust", &model::HbaRule::method))

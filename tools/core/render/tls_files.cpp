@@ -91,6 +91,10 @@ Files certificates(const Subject& subject) {
     files.push_back({.stage = Stage::node,
                      .destination = layout.tls + model::kAuthoritiesFile,
                      .content = cluster.tls.authorities});
+  if (cluster.other_site.is_verified)
+    files.push_back({.stage = Stage::node,
+                     .destination = layout.tls + model::kOtherSiteAuthoritiesFile,
+                     .content = cluster.other_site.authorities});
   if (!cluster.tls.client_authorities.empty() && node.has_server())
     files.push_back({.stage = Stage::postgresql,
                      .destination = layout.tls + kClientAuthoritiesFile,

@@ -2,6 +2,7 @@
 
 #include "settings/backup_target.hpp"
 #include "settings/derived.hpp"
+#include "settings/host_defaults.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -18,12 +19,13 @@ constexpr std::array kBackupRows{
         .key = "pgmahout_backup_target",
         .scope = Scope::cluster,
         .type = TextType{&form::kBackupTarget,
-                         [](Target& t, std::string v) { t.cluster->backup.target = std::move(v); }},
-        .default_text = "",
-        .doc = "The backup repository: an S3 bucket (https://s3.example.com/bucket), a directory "
-               "that every node has mounted, or a directory on another inventory host "
-               "(ssh://10.0.0.190/srv/backups). Empty: no backups, because only you know a "
-               "location that survives the loss of the nodes."},
+                         set_backup_target},
+        .default_text = "a directory on the last node",
+.doc = "The backup repository: an S3 bucket (https://s3.example.com/bucket), a directory that every node has mounted, or a directory on an inventory host (ssh://10.0.0.190/srv/backups). none: no backups, which is the default beside an archive_command of your own.",
+.derive = default_backup_target},
+    Setting{.key = "pgmahout_accept_backups_on_nodes", .scope = Scope::cluster,
+.type = BooleanType{[](Target& t, bool v) { t.cluster->backup.may_stay_on_nodes = v; }},
+.default_text = "false", .doc = "Whether it is intended that no backup lies outside the nodes. status names that otherwise."},
     Setting{.key = "pgmahout_backup_key",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
@@ -132,7 +134,7 @@ constexpr std::array kBackupRows{
             .doc = "How fast the scheduled test restore may read and write its disk. 0: it only yields to other work, which not every disk's scheduler can arrange."},
     Setting{.key = "pgmahout_second_backup_target",
             .scope = Scope::cluster,
-            .type = TextType{&form::kBackupTarget, [](Target& t, std::string v) { t.cluster->second_repository.target = std::move(v); }},
+            .type = TextType{&form::kBackupTarget, [](Target& t, std::string v) { t.cluster->second_repository.target = v == "none" ? "" : std::move(v); }},
             .default_text = "",
             .doc = "A second repository, in the same forms as pgmahout_backup_target. It gets its own backups and all WAL, by the same schedule and with the same passphrase. Empty: there is one repository."},
     Setting{.key = "pgmahout_second_backup_key",
@@ -185,7 +187,7 @@ constexpr std::array kBackupRows{
                     [](Target& t, std::int64_t v) {
                       t.cluster->postgresql.archive_timeout = static_cast<int>(v);
                     }},
-            .default_text = "60 with pgmahout_backup_target, else 0",
+            .default_text = "60 with backups, else 0",
             .doc = "Seconds after which a WAL segment is archived even if it is not full. This "
                    "much may be lost if all nodes are lost together. 0: archive only full "
                    "segments.",

@@ -72,6 +72,16 @@ std::optional<BackupHost> parse_backup_host(std::string_view address) {
   return BackupHost{.host = std::string(host), .port = *port, .directory = std::string(directory)};
 }
 
+std::optional<BackupHost> backup_host_of(const model::Cluster& cluster) {
+  return cluster.repository_node() == nullptr ? parse_backup_host(cluster.backup.target)
+                                              : std::nullopt;
+}
+
+std::string repository_on_node(const model::Cluster& cluster) {
+  const auto host = parse_backup_host(cluster.backup.target);
+  return host && cluster.repository_node() != nullptr ? host->directory + "/" + cluster.name : "";
+}
+
 // s3.eu-central-1.amazonaws.com
 std::string region_of(const ObjectStore& store) {
   constexpr std::string_view kService = "s3.";

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "model/cluster.hpp"
+
 namespace pgmahout::settings {
 
 /// A location in an S3-compatible object store.
@@ -40,5 +42,11 @@ struct BackupHost {
 
 /// Reads ssh://HOST[:PORT]/DIRECTORY; nothing for any other text.
 [[nodiscard]] std::optional<BackupHost> parse_backup_host(std::string_view address);
+
+/// The host of that cluster's repository, unless it is a node.
+[[nodiscard]] std::optional<BackupHost> backup_host_of(const model::Cluster& cluster);
+
+/// The directory of the repository on Cluster::repository_node(); empty if there is none.
+[[nodiscard]] std::string repository_on_node(const model::Cluster& cluster);
 
 }  // namespace pgmahout::settings

@@ -9,10 +9,8 @@ namespace pgmahout::settings {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> kRepositories{"pgdg", "distribution", "none"};
 constexpr std::array<std::string_view, 5> kFirewalls{"auto", "firewalld", "ufw", "nftables",
                                                      "none"};
-constexpr std::array<std::string_view, 3> kProfileNames{"fast", "balanced", "safe"};
 
 void set_networks(Target& target, std::string given) {
   const std::string text = std::move(given);
@@ -63,17 +61,6 @@ constexpr std::array kRows{
         .default_text = "",
         .doc = "Network device for the virtual address. Empty: the device that holds each node's "
                "own address, because device names differ between machines."},
-    Setting{
-        .key = "pgmahout_repository",
-        .scope = Scope::cluster,
-        .type = ChoiceType{kRepositories,
-                           [](Target& t, std::size_t v) {
-                             t.cluster->repository = static_cast<model::Repository>(v);
-                           }},
-        .default_text = "pgdg",
-        .doc = "Package source: the PostgreSQL project's repositories (pgdg), the distribution, or "
-               "the sources already configured on the hosts (none). pgdg is the default because "
-               "distributions ship only one major version and old Pgpool-II releases."},
     Setting{.key = "pgmahout_firewall",
             .scope = Scope::cluster,
             .type = ChoiceType{kFirewalls,
@@ -92,18 +79,6 @@ constexpr std::array kRows{
             .default_text = "~/.ssh/known_hosts",
             .doc = "File with the pinned SSH host keys on the controller. The default is ssh's own "
                    "file, so hosts that you have logged in to are already known."},
-    Setting{.key = "pgmahout_failover_profile",
-            .scope = Scope::cluster,
-            .type = ChoiceType{kProfileNames,
-                               [](Target& t, std::size_t v) {
-                                 t.cluster->failover_profile =
-                                     static_cast<model::FailoverProfile>(v);
-                               }},
-            .default_text = "balanced",
-            .doc = "Selects all timers (see the table below). fast replaces a primary that pauses "
-                   "for 3 s; safe tolerates live migrations and snapshots. pgmahout init writes "
-                   "fast, or balanced where a needless failover could lose commits; balanced is "
-                   "the default so that existing clusters keep their timers."},
     Setting{.key = "pgmahout_allow_weak_passwords",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) { t.policy->allow_weak_passwords = v; }},

@@ -140,7 +140,7 @@ std::int64_t pool_size(const model::Cluster& cluster) {
 }
 
 std::int64_t reserved_sessions(const model::Cluster& cluster) {
-  return number_of(cluster.pgpool, "reserved_connections", 0);
+  return number_of(cluster.pgpool, "reserved_connections", 1);
 }
 
 std::int64_t pool_connections(const model::Cluster& cluster) {
@@ -196,6 +196,18 @@ model::Secret derived_pcp_password(const model::Cluster& cluster) {
 
 model::Secret derived_backup_passphrase(const model::Cluster& cluster) {
   return derived_secret(cluster, "pgmahout: the passphrase of the backups");
+}
+
+model::Secret derived_authority_seed(const model::Cluster& cluster) {
+  return derived_secret(cluster, "pgmahout: the servers' authority");
+}
+
+model::Secret derived_page_password(const model::Cluster& cluster) {
+  return role_password(cluster, "the status page");
+}
+
+model::Secret derived_page_seed(const model::Cluster& cluster, const std::string& purpose) {
+  return role_password(cluster, "the status page's " + purpose);
 }
 
 model::Secret derived_member_seed(const model::Cluster& cluster, const model::Node* node) {

@@ -66,6 +66,14 @@ struct WrittenSize {
 [[nodiscard]] model::Secret derived_member_seed(const model::Cluster& cluster,
                                                 const model::Node* node);
 
+/// For a cluster whose inventory has no CA.
+[[nodiscard]] model::Secret derived_authority_seed(const model::Cluster& cluster);
+
+/// Both change with the superuser's password.
+[[nodiscard]] model::Secret derived_page_password(const model::Cluster& cluster);
+[[nodiscard]] model::Secret derived_page_seed(const model::Cluster& cluster,
+                                              const std::string& purpose);
+
 /// The password of model::kPoolerRole. It changes with the superuser's.
 [[nodiscard]] model::Secret derived_pooler_password(const model::Cluster& cluster);
 

@@ -1,6 +1,8 @@
 #include <array>
 
 #include "model/stack.hpp"
+#include "settings/host_defaults.hpp"
+#include "settings/scalars.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -10,12 +12,26 @@ namespace {
 constexpr std::array kEntranceRows{
     Setting{.key = "pgmahout_pgbouncer",
             .scope = Scope::cluster,
-            .type = BooleanType{[](Target& t, bool v) { t.cluster->pooler.wanted = v; }},
-            .default_text = "false",
+            .type = BooleanType{set_pooler},
+            .default_text = "`true` from PgBouncer 1.21 on, except beside an adopted server",
             .doc = "Whether every node runs PgBouncer in front of its HAProxy. It pools "
-                   "transactions, and holds clients back during planned changes. pgmahout init "
-                   "writes true, except on Debian 12; false is the default so that existing "
-                   "clusters open no new port."},
+                   "transactions, and holds clients back during planned changes. Debian 12 has "
+                   "version 1.18, which some drivers crash.",
+            .derive = default_pooler},
+    Setting{
+        .key = "pgmahout_pgbouncer_users",
+        .scope = Scope::cluster,
+        .type = TextType{&form::kRoleNames,
+                         [](Target& t, std::string v) {
+                           const std::string names = std::move(v);
+                           t.cluster->pooler.admits_all = false;
+                           t.cluster->pooler.users = words_between_commas(names);
+                         }},
+        .default_text =
+            "the first of pgmahout_users while PgBouncer has a known hole between roles, else all",
+        .doc = "The roles that PgBouncer admits, with commas between them. Before version 1.26.2 "
+               "each of them can act as the others, so name only roles that trust each other.",
+        .derive = default_pooler_users},
     Setting{.key = "pgmahout_pgbouncer_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -34,16 +50,14 @@ constexpr std::array kEntranceRows{
             .doc = "Transactions that one node's PgBouncer runs at once for one role in one "
                    "database. 0: as many as fit into max_connections with one role in each, and at "
                    "most 50, because more rarely run faster."},
-    Setting{
-        .key = "pgmahout_pgbouncer_shares_sessions",
-        .scope = Scope::cluster,
-        .type = BooleanType{[](Target& t, bool v) { t.cluster->pooler.shares_sessions = v; }},
-        .default_text = "false",
-        .doc = "Whether a role's pool serves all databases together. max_connections then does not "
-               "grow with the databases, and a busy one gets the whole pool. Leave it off before "
-               "PgBouncer 1.24, which counts each database apart and may use up max_connections. "
-               "Elsewhere pgmahout init writes "
-               "true; false is the default because a lower max_connections restarts the servers."},
+    Setting{.key = "pgmahout_pgbouncer_shares_sessions",
+            .scope = Scope::cluster,
+            .type = BooleanType{[](Target& t, bool v) { t.cluster->pooler.shares_sessions = v; }},
+            .default_text = "`true` from PgBouncer 1.24 on",
+            .doc = "Whether a role's pool serves all databases together. max_connections then does "
+                   "not grow with the databases, and a busy one gets the whole pool. Older "
+                   "versions count each database apart, and may use up max_connections.",
+            .derive = default_shared_sessions},
     Setting{.key = "pgmahout_entry_address",
             .scope = Scope::cluster,
             .type = TextType{&form::kHostOrNone,

@@ -1,5 +1,6 @@
 #include <array>
 
+#include "model/logical_slots.hpp"
 #include "model/names.hpp"
 #include "settings/table.hpp"
 
@@ -61,19 +62,40 @@ constexpr std::array kFailoverRows{
                    "block: commits wait. degrade: it continues alone and reports that (needs "
                    "pgmahout_durability: preferred). block is the default because unacknowledged "
                    "commits are lost with the primary."},
+    Setting{.key = "pgmahout_failover_profile",
+            .scope = Scope::cluster,
+            .type = ChoiceType{model::kNames<model::FailoverProfile>,
+                               [](Target& t, std::size_t v) {
+                                 t.cluster->failover_profile =
+                                     static_cast<model::FailoverProfile>(v);
+                               }},
+            .default_text = "`fast`; `balanced` where a failover could lose commits",
+            .doc = "Selects all timers (see the table below). fast replaces a primary that pauses "
+                   "for 3 s; safe tolerates live migrations and snapshots.",
+            .derive =
+                [](Target& t) {
+                  t.cluster->failover_profile = t.cluster->replication.is_strict()
+                                                    ? model::FailoverProfile::fast
+                                                    : model::FailoverProfile::balanced;
+                }},
     Setting{.key = "pgmahout_restart",
             .scope = Scope::cluster,
             .type = ChoiceType{model::kNames<model::Restart>,
                                [](Target& t, std::size_t v) {
                                  t.cluster->restart = static_cast<model::Restart>(v);
                                }},
-            .default_text = "first",
-            .doc =
-                "What happens when the primary's PostgreSQL crashes. first: restart it in place. "
-                "never: fail over. quickest: fail over if replaying the WAL would take longer and "
-                "both standbys prove that nothing is lost, else restart. `pgmahout init` writes "
-                "quickest; first is the default so that existing clusters keep their behaviour. A "
-                "primary with a full disk is always replaced, because it could not write."},
+            .default_text = "`quickest`; `first` where a failover would lose logical slots",
+            .doc = "What happens when the primary's PostgreSQL crashes. first: restart it in "
+                   "place. never: fail over. quickest: fail over if replaying the WAL would take "
+                   "longer and both standbys prove that nothing is lost, else restart. A primary "
+                   "with a full disk is always replaced, because it could not write.",
+            .derive =
+                [](Target& t) {
+                  const bool loses_slots =
+                      model::decodes_wal(*t.cluster) && !t.cluster->postgresql.logical_slots;
+                  t.cluster->restart =
+                      loses_slots ? model::Restart::first : model::Restart::quickest;
+                }},
     Setting{.key = "pgmahout_rejoin",
             .scope = Scope::cluster,
             .type = ChoiceType{model::kNames<model::Rejoin>,
@@ -141,10 +163,9 @@ constexpr std::array kFailoverRows{
                                 [](Target& t, std::int64_t v) {
                                   t.cluster->guard_timers.brake_ms = static_cast<int>(v);
                                 }},
-            .default_text = "0",
+            .default_text = "10000",
             .doc = "Extra milliseconds that an unreachable primary gets to answer, if the primary "
-                   "has changed twice within ten minutes. pgmahout init writes 10000; 0 is the "
-                   "default so that existing clusters keep their timers."},
+                   "has changed twice within ten minutes."},
     Setting{.key = "pgmahout_slowness",
             .scope = Scope::cluster,
             .type = IntegerType{1, 20,

@@ -114,7 +114,8 @@ bool are_node_networks(const std::string& text) {
 }
 
 bool is_backup_target(const std::string& text) {
-  return text.empty() || is_path(text) || parse_object_store(text) || parse_backup_host(text);
+  return text.empty() || text == "none" || is_path(text) || parse_object_store(text) ||
+         parse_backup_host(text);
 }
 
 bool is_schedule(const std::string& text) { return model::parse_schedule(text).has_value(); }
@@ -130,6 +131,10 @@ const TextForm kWords{"text", "text", [](const std::string& /*text*/) { return t
 const TextForm kClusterName{"name", "1 to 63 letters, digits, \"_\", \"-\" or \".\"",
                             is_cluster_name};
 const TextForm kRoleName{"role name", "1 to 63 bytes without control characters", is_role_name};
+const TextForm kRoleNames{"list of roles", "role names with commas between them",
+                          [](const std::string& text) {
+                            return std::ranges::all_of(words_between_commas(text), is_role_name);
+                          }};
 const TextForm kAddress{"IP address", "an IPv4 or IPv6 address", is_address};
 const TextForm kNetwork{"network", "a network like 10.0.0.0/24 whose host bits are all 0",
                         is_network};

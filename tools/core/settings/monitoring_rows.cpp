@@ -1,5 +1,6 @@
 #include <array>
 
+#include "settings/host_defaults.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -15,22 +16,21 @@ constexpr std::array kMonitoringRows{
                                [](Target& t, std::size_t v) {
                                  t.cluster->monitoring.kind = static_cast<model::Monitors>(v);
                                }},
-            .default_text = "off",
+            .default_text = "`prometheus`; `off` on EL, which has no packages for it",
             .doc = "exporters: every node exports metrics, for your Prometheus or the one that "
                    "site.yml installs on the hosts of the group monitoring. prometheus: every node "
-                   "also runs Prometheus, a status page and Alertmanager. pgmahout init writes "
-                   "prometheus; off is the default so that existing clusters open no new ports."},
+                   "also runs Prometheus, a status page and Alertmanager.",
+            .derive = default_monitoring},
     Setting{.key = "pgmahout_monitoring_network",
             .scope = Scope::cluster,
-            .type = TextType{&form::kNetwork,
+            .type = TextType{&form::kNetworks,
                              [](Target& t, std::string v) {
                                t.cluster->monitoring.network = std::move(v);
                              }},
-            .default_text = "pgmahout_network",
-            .doc = "The network from which browsers and Prometheus may reach the monitoring ports, "
-                   "in addition to the nodes. These ports require no login. Of several networks "
-                   "the first is the default.",
-            .derive = [](Target& t) { t.cluster->monitoring.network = t.cluster->network; }},
+            .default_text = "",
+            .doc = "Hosts or networks that may reach Alertmanager and the exporters, which ask for "
+                   "no login, beside the nodes and the group monitoring. They may also open the "
+                   "status page, as pgmahout_network may."},
     Setting{.key = "pgmahout_monitoring_user",
             .scope = Scope::cluster,
             .type = TextType{&form::kRoleName,
@@ -90,12 +90,19 @@ constexpr std::array kMonitoringRows{
     Setting{.key = "pgmahout_alert_receivers",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
+              t.cluster->monitoring.has_receivers = !v.empty();
               t.cluster->monitoring.receivers = std::move(v);
             }},
             .default_text = "",
             .doc =
                 "Comma-separated alert receivers: mail addresses and webhook URLs (https://...), "
                 "which often contain a key. Empty: alerts appear only on the status page."},
+    Setting{
+        .key = "pgmahout_accept_no_alerts",
+        .scope = Scope::cluster,
+        .type = BooleanType{[](Target& t, bool v) { t.cluster->monitoring.may_reach_nobody = v; }},
+        .default_text = "false",
+        .doc = "Whether it is intended that alerts reach nobody. status names that otherwise."},
     Setting{.key = "pgmahout_alert_heartbeat",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {

@@ -252,6 +252,12 @@ constexpr std::array kPlaybookRows{
             .doc = "Whether a run may restart the primary for a parameter that needs it, which "
                    "interrupts writes for some seconds. Meant for one run: -e "
                    "pgmahout_restart_primary=true."},
+    Setting{.key = "pgmahout_shut_out_clients",
+            .scope = Scope::playbook,
+            .type = PlaybookType{"boolean"},
+            .default_text = "false",
+            .doc = "Whether a run goes ahead although clients that are connected could not log in "
+                   "afterwards. Meant for one run: -e pgmahout_shut_out_clients=true."},
     Setting{
         .key = "pgmahout_adopt_restart",
         .scope = Scope::playbook,

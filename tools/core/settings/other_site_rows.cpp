@@ -13,6 +13,10 @@ constexpr TextForm kSiteAddresses{
       return text.empty() || std::ranges::all_of(words_between_commas(text), form::kAddress.fits);
     }};
 
+constexpr TextForm kOldAuthorities{
+    "certificates, or none", "certificates as PEM, or none",
+    [](const std::string& text) { return text == "none" || form::kCertificates.fits(text); }};
+
 template <bool kBeginsAsFollower, bool kIsForeign>
 void set_other_site(Target& target, std::string value) {
   const std::string addresses = std::move(value);
@@ -42,7 +46,21 @@ constexpr std::array kOtherSiteRows{
             .default_text = "",
             .doc = "The servers of [a cluster that another tool runs](second-site.md#coming-from-"
                    "patroni-or-another-tool). site.yml makes a new cluster follow them. Remove "
-                   "the setting when it has taken over."}};
+                   "the setting when it has taken over."},
+    Setting{
+        .key = "pgmahout_migrates_from_ca",
+        .scope = Scope::cluster,
+        .type = TextType{&kOldAuthorities,
+                         [](Target& t, std::string v) {
+                           auto& site = t.cluster->other_site;
+                           site.authorities = std::move(v);
+                           site.is_verified = site.is_foreign && !site.authorities.empty() &&
+                                              site.authorities != "none";
+                         }},
+        .default_text = "",
+        .doc =
+            "The CA that has signed those servers' certificates, or these themselves if they are "
+            "self-signed. none: the servers are not verified. pgmahout site admit demands it."}};
 
 }  // namespace
 

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "settings/derived.hpp"
+#include "settings/host_defaults.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -17,10 +18,11 @@ constexpr std::array kPgpoolServerRows{
     Setting{.key = "pgmahout_pgpool_version",
             .scope = Scope::cluster,
             .type = TextType{&form::kPgpoolVersion, set_version},
-            .default_text = "4.3",
+            .default_text = "the installed one, or that of the package source",
             .doc = "Version of Pgpool-II, optionally with the release number (4.6.7). It must "
                    "match the installed version, because parameters differ between versions and "
-                   "unknown ones are silently ignored. The default is the version in Debian 12.",
+                   "unknown ones are silently ignored.",
+            .derive = default_pgpool_version,
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pgpool_port",
             .scope = Scope::cluster,
@@ -116,32 +118,29 @@ constexpr std::array kPoolRows{
                                 [](Target& t, std::int64_t v) {
                                   t.cluster->pgpool.num_init_children = static_cast<int>(v);
                                 }},
-            .default_text = "32",
+            .default_text = "0",
             .doc = "Clients that one Pgpool-II serves at a time. Multiplied by max_pool and the "
-                   "number of nodes, it determines max_connections. 0, which pgmahout init writes, "
-                   "follows the memory of the smallest node: 64, from 3 GiB 128, from 6 GiB 256, "
-                   "divided by max_pool and at least 32. A change of that number needs a restart.",
-            .only = model::Stack::pgpool},
-    Setting{.key = "pgmahout_max_pool",
-            .scope = Scope::cluster,
-            .type = IntegerType{1, 1024,
-                                [](Target& t, std::int64_t v) {
-                                  t.cluster->pgpool.max_pool = static_cast<int>(v);
-                                }},
-            .default_text = "2",
-            .doc = "Cached connections (pairs of user and database) per Pgpool-II process. Half of "
-                   "Pgpool-II's own default: few applications use more than two, and each costs "
-                   "PostgreSQL connections on every node.",
+                   "number of nodes, it determines max_connections. 0 follows the memory of the "
+                   "smallest node: 64, from 3 GiB 128, from 6 GiB 256, divided by max_pool and at "
+                   "least 32. A change of that number needs a restart.",
             .only = model::Stack::pgpool},
     Setting{
-        .key = "pgmahout_balance_reads",
+        .key = "pgmahout_max_pool",
         .scope = Scope::cluster,
-        .type = BooleanType{[](Target& t, bool v) { t.cluster->pgpool.balance_reads = v; }},
-        .default_text = "true",
-        .doc =
-            "Whether Pgpool-II also sends reads to standbys, where a row that was just written may "
-            "be missing. pgmahout init writes false; use pgmahout_read_port to read from standbys.",
+        .type = IntegerType{1, 1024,
+                            [](Target& t, std::int64_t v) {
+                              t.cluster->pgpool.max_pool = static_cast<int>(v);
+                            }},
+        .default_text = "1",
+        .doc = "Connections per Pgpool-II process. Each client gets a new one, so one is enough.",
         .only = model::Stack::pgpool},
+    Setting{.key = "pgmahout_balance_reads",
+            .scope = Scope::cluster,
+            .type = BooleanType{[](Target& t, bool v) { t.cluster->pgpool.balance_reads = v; }},
+            .default_text = "false",
+            .doc = "Whether Pgpool-II also sends reads to standbys, where a row that was just "
+                   "written may be missing. Use pgmahout_read_port to read from standbys.",
+            .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pgpool_settings",
             .scope = Scope::cluster,
             .type = ParametersType{[](Target& t, model::Parameters v) {
@@ -162,10 +161,11 @@ constexpr std::array kPoolRows{
                                pgpool.networks =
                                    words_between_commas(pgpool.is_for_nodes_only ? "" : networks);
                              }},
-            .default_text = "",
-            .doc = "Networks whose clients may use Pgpool-II's port. none: only the nodes; "
-                   "pgmahout init writes that while the packages' Pgpool-II has a known security "
-                   "hole. Empty: pgmahout_network, and the clients that pgmahout_pool_hba admits.",
+            .default_text =
+                "`none` while Pgpool-II has a known security hole and HAProxy runs, else empty",
+            .doc = "Networks whose clients may use Pgpool-II's port. none: only the nodes. Empty: "
+                   "pgmahout_network, and the clients that pgmahout_pool_hba admits.",
+            .derive = default_pgpool_networks,
             .only = model::Stack::pgpool},
     Setting{.key = "pgmahout_pool_hba",
             .scope = Scope::cluster,

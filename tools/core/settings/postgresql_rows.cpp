@@ -1,7 +1,10 @@
+#include <algorithm>
 #include <array>
 #include <filesystem>
 
 #include "model/extensions.hpp"
+#include "model/logical_slots.hpp"
+#include "settings/host_defaults.hpp"
 #include "settings/table.hpp"
 
 namespace pgmahout::settings {
@@ -9,6 +12,7 @@ namespace pgmahout::settings {
 namespace {
 
 constexpr std::array<std::string_view, 6> kVersions{"13", "14", "15", "16", "17", "18"};
+constexpr std::array<std::string_view, 3> kRepositories{"pgdg", "distribution", "none"};
 // The most that PostgreSQL accepts for counts of connections, senders and slots.
 constexpr std::int64_t kMaximumBackends = 262143;
 
@@ -23,16 +27,42 @@ std::string plain_path(std::string text) {
   return (path.has_filename() ? path : path.parent_path()).string();
 }
 
+// pgmahout queries reads the statistics there.
+void set_extensions(Target& target, std::vector<model::Extension> extensions) {
+  const auto is_ours = [](const model::Extension& each) {
+    return each.name == "pg_stat_statements" && each.database == "postgres";
+  };
+  if (std::ranges::none_of(extensions, is_ours))
+    extensions.push_back({"pg_stat_statements", "postgres"});
+  auto& postgresql = target.cluster->postgresql;
+  postgresql.settings = model::with_extensions(std::move(postgresql.settings), extensions);
+  postgresql.extensions = std::move(extensions);
+}
+
 constexpr std::array kServerRows{
-    Setting{.key = "pgmahout_postgresql_version",
-            .scope = Scope::cluster,
-            .type = ChoiceType{kVersions,
-                               [](Target& t, std::size_t v) {
-                                 t.cluster->postgresql.version = {static_cast<int>(v) + 13, 0, 0};
-                               }},
-            .default_text = "15",
-            .doc = "Major version of PostgreSQL. The default is the version in Debian 12, so both "
-                   "the distribution and the PostgreSQL project have packages for it."},
+    Setting{
+        .key = "pgmahout_postgresql_version",
+        .scope = Scope::cluster,
+        .type = ChoiceType{kVersions,
+                           [](Target& t, std::size_t v) {
+                             t.cluster->postgresql.version = {static_cast<int>(v) + 13, 0, 0};
+                           }},
+        .default_text = "that of the hosts' system",
+        .doc = "Major version of PostgreSQL. A new cluster gets the [tested one](platforms.md), or "
+               "17 where there is none. A running cluster keeps its own.",
+        .derive = default_postgresql_version},
+    Setting{
+        .key = "pgmahout_repository",
+        .scope = Scope::cluster,
+        .type = ChoiceType{kRepositories,
+                           [](Target& t, std::size_t v) {
+                             t.cluster->repository = static_cast<model::Repository>(v);
+                           }},
+        .default_text = "`distribution` where it has the tested versions, else `pgdg`",
+        .doc =
+            "Package source: the PostgreSQL project's repositories (pgdg), the distribution, or "
+            "the sources already configured on the hosts (none). A running cluster keeps its own.",
+        .derive = default_repository},
     Setting{.key = "pgmahout_postgresql_instance",
             .scope = Scope::cluster,
             .type = TextType{&form::kInstance,
@@ -99,10 +129,10 @@ constexpr std::array kServerRows{
             .type = BooleanType{[](Target& t, bool v) {
               t.cluster->postgresql.superuser_from_network = v;
             }},
-            .default_text = "true",
-            .doc = "Whether superusers may log in from the whole network. pgmahout init writes "
-                   "false: only on a node and from hosts that pgmahout_postgresql_hba allows, and "
-                   "never through HAProxy."},
+            .default_text = "false",
+            .doc =
+                "Whether superusers may log in from the whole network. false: only on a node and "
+                "from hosts that pgmahout_postgresql_hba allows, and never through HAProxy."},
     Setting{.key = "pgmahout_postgres_password",
             .scope = Scope::cluster,
             .type = SecretType{[](Target& t, model::Secret v) {
@@ -164,31 +194,34 @@ constexpr std::array kLimitRows{
                              [](Target& t, std::string v) {
                                t.cluster->postgresql.archive_size = std::move(v);
                              }},
-            .default_text = "-1",
-            .doc = "Maximum size of each node's WAL archive; the oldest WAL is deleted first. The "
-                   "archive serves rejoining nodes and is not a backup. Without a limit (-1) it "
-                   "grows until its disk has less than 2 GB and less than 10% free. pgmahout init "
-                   "writes `auto`, a twentieth of the smallest server's disk and at least 1GB; -1 "
-                   "is the default so that existing clusters keep their WAL."},
-    Setting{
-        .key = "pgmahout_max_slot_wal_keep_size",
-        .scope = Scope::cluster,
-        .type = TextType{&form::kWalSize,
-                         [](Target& t, std::string v) {
-                           t.cluster->postgresql.max_slot_wal_keep_size = std::move(v);
-                         }},
-        .default_text = "10GB",
-        .doc =
-            "How much WAL the slot of a dead standby may retain. Without a limit (-1) it fills the "
-            "primary's disk. With a limit, a standby that stays away too long is cloned again. "
-            "pgmahout init writes `auto`, a tenth of the smallest server's disk and at least 1GB."},
+            .default_text = "auto",
+            .doc = "Maximum size of each node's WAL archive, which serves rejoining nodes and is "
+                   "not a backup. auto: a twentieth of the smallest server's disk, and at least "
+                   "1GB. WAL that the backups still lack does not count."},
+    Setting{.key = "pgmahout_max_slot_wal_keep_size",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kWalSize,
+                             [](Target& t, std::string v) {
+                               t.cluster->postgresql.max_slot_wal_keep_size = std::move(v);
+                             }},
+            .default_text = "auto",
+            .doc = "How much WAL the slot of a dead standby may retain; one that stays away longer "
+                   "is cloned again. auto: a tenth of the smallest server's disk, and at least "
+                   "1GB. Without a limit (-1) it fills the primary's disk."},
     Setting{.key = "pgmahout_logical_slots",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) { t.cluster->postgresql.logical_slots = v; }},
-            .default_text = "false",
+            .default_text = "`true` with wal_level: logical from PostgreSQL 17 on, else `false`",
             .doc = "Whether logical slots survive a change of primary. It sets wal_level to "
                    "logical, which needs a restart. Before PostgreSQL 17 it needs pgdg's package "
-                   "of pg_failover_slots."},
+                   "of pg_failover_slots.",
+            .derive =
+                [](Target& t) {
+                  auto& postgresql = t.cluster->postgresql;
+                  postgresql.logical_slots =
+                      model::decodes_wal(*t.cluster) &&
+                      postgresql.version.major_number >= model::kFirstThatCopiesSlots;
+                }},
 };
 
 constexpr std::array kContentRows{
@@ -232,15 +265,12 @@ constexpr std::array kContentRows{
                    "rows of all its tables."},
     Setting{.key = "pgmahout_extensions",
             .scope = Scope::cluster,
-            .type = ExtensionsType{[](Target& t, std::vector<model::Extension> v) {
-              auto& postgresql = t.cluster->postgresql;
-              postgresql.settings = model::with_extensions(std::move(postgresql.settings), v);
-              postgresql.extensions = std::move(v);
-            }},
+            .type = ExtensionsType{set_extensions},
             .default_text = "[]",
             .doc = "Extensions to create: mappings of name and database. Well-known ones also get "
-                   "their package, and are preloaded if they need that. pgpool_recovery is always "
-                   "created."},
+                   "their package, and are preloaded if they need that. The database postgres "
+                   "always gets pg_stat_statements.",
+            .derive = [](Target& t) { set_extensions(t, {}); }},
 };
 
 }  // namespace

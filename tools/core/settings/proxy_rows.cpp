@@ -1,6 +1,5 @@
 #include <array>
 
-#include "model/stack.hpp"
 #include "settings/scalars.hpp"
 #include "settings/table.hpp"
 
@@ -13,12 +12,9 @@ constexpr std::array kProxyRows{
         .key = "pgmahout_haproxy",
         .scope = Scope::cluster,
         .type = BooleanType{[](Target& t, bool v) { t.cluster->proxy.wanted = v; }},
-        .default_text = "`false`; `true` with Patroni",
-        .doc = "Whether every node runs HAProxy, with one port for the primary and one for "
-               "standbys. pgmahout init writes true; false is the default so that existing "
-               "clusters open no new ports.",
-        .derive =
-            [](Target& t) { t.cluster->proxy.wanted = !model::traits_of(*t.cluster).has_pools; }},
+        .default_text = "true",
+        .doc =
+            "Whether every node runs HAProxy, with one port for the primary and one for standbys."},
     Setting{.key = "pgmahout_write_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,

@@ -10,11 +10,12 @@ namespace {
 
 std::vector<Setting> all_rows() {
   std::vector<Setting> rows;
-  for (const auto part : {cluster_rows(), tls_rows(), failover_rows(), postgresql_server_rows(),
-                          postgresql_limit_rows(), postgresql_content_rows(), pgpool_server_rows(),
-                          pgpool_pool_rows(), patroni_rows(), proxy_rows(), entrance_rows(),
-                          monitoring_rows(), backup_rows(), ansible_rows(), node_rows(),
-                          proxmox_rows(), kubernetes_rows(), other_site_rows(), playbook_rows()})
+  for (const auto part :
+       {cluster_rows(), postgresql_server_rows(), postgresql_content_rows(),
+        postgresql_limit_rows(), failover_rows(), pgpool_server_rows(), tls_rows(), proxy_rows(),
+        pgpool_pool_rows(), patroni_rows(), entrance_rows(), monitoring_rows(), ansible_rows(),
+        node_rows(), backup_rows(), proxmox_rows(), kubernetes_rows(), other_site_rows(),
+        playbook_rows()})
     rows.append_range(part);
   return rows;
 }

@@ -1,5 +1,7 @@
 #include <array>
 
+#include "model/server_certificate.hpp"
+#include "settings/derived.hpp"
 #include "settings/scalars.hpp"
 #include "settings/table.hpp"
 
@@ -9,6 +11,15 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kTlsModes{"off", "offered", "required"};
 
+void derive_authority(Target& target) {
+  auto& tls = target.cluster->tls;
+  if (tls.mode == model::TlsMode::off || !tls.authority_key.empty()) return;
+  auto authority = model::derived_authority(derived_authority_seed(*target.cluster));
+  if (!authority) return;  // a rule then misses it
+  tls.authorities = std::move(authority->certificate);
+  tls.authority_key = std::move(authority->key);
+}
+
 constexpr std::array kTlsRows{
     Setting{.key = "pgmahout_tls",
             .scope = Scope::cluster,
@@ -16,20 +27,28 @@ constexpr std::array kTlsRows{
                                [](Target& t, std::size_t v) {
                                  t.cluster->tls.mode = static_cast<model::TlsMode>(v);
                                }},
-            .default_text = "offered",
+            .default_text = "required",
             .doc = "Whether connections are encrypted. required: always, and the nodes verify each "
-                   "other; pgmahout init writes this. offered: the client chooses; this is the "
-                   "default so that clients of existing clusters keep working."},
+                   "other. offered: the client chooses."},
+    Setting{.key = "pgmahout_tls_ca_key",
+            .scope = Scope::cluster,
+            .type = SecretType{[](Target& t, model::Secret v) {
+              t.cluster->tls.authority_key = std::move(v);
+            }},
+            .default_text = "",
+            .doc = "Private key of the first CA in pgmahout_tls_ca, kept in the vault. site.yml "
+                   "signs the servers' certificates with it. It never leaves the controller."},
     Setting{.key = "pgmahout_tls_ca",
             .scope = Scope::cluster,
             .type = TextType{&form::kCertificates,
                              [](Target& t, std::string v) {
                                t.cluster->tls.authorities = std::move(v);
                              }},
-            .default_text = "",
+            .default_text = "derived from pgmahout_password_key",
             .doc = "Certificates of the trusted CAs, beginning with the CA that signs the nodes' "
-                   "certificates. Empty: each server uses a self-signed certificate, which "
-                   "encrypts but proves no identity."},
+                   "certificates. pgmahout init and pgmahout passwords --new make one whose key no "
+                   "node can derive.",
+            .derive = derive_authority},
     Setting{.key = "pgmahout_tls_client_ca",
             .scope = Scope::cluster,
             .type = TextType{&form::kCertificates,
@@ -39,14 +58,6 @@ constexpr std::array kTlsRows{
             .default_text = "",
             .doc = "Certificates of the CAs that sign clients' certificates, for access rules with "
                    "the method cert or the option clientcert. Empty: no client is asked for one."},
-    Setting{.key = "pgmahout_tls_ca_key",
-            .scope = Scope::cluster,
-            .type = SecretType{[](Target& t, model::Secret v) {
-              t.cluster->tls.authority_key = std::move(v);
-            }},
-            .default_text = "",
-            .doc = "Private key of the first CA in pgmahout_tls_ca, kept in the vault. site.yml "
-                   "signs the servers' certificates with it. It never leaves the controller."},
     Setting{.key = "pgmahout_tls_names",
             .scope = Scope::cluster,
             .type = TextType{&form::kServerNames,

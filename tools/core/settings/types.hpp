@@ -6,7 +6,7 @@
 #include <string_view>
 #include <variant>
 
-#include "model/cluster.hpp"
+#include "model/found_hosts.hpp"
 #include "settings/value.hpp"
 
 namespace pgmahout::settings {
@@ -21,6 +21,7 @@ struct Target {
   model::Cluster* cluster;
   model::Node* node;
   Policy* policy;
+  const model::FoundHosts* hosts = nullptr;
 };
 
 /// A form that text must have.
@@ -84,6 +85,7 @@ extern const TextForm kAnything;
 extern const TextForm kWords;
 extern const TextForm kClusterName;
 extern const TextForm kRoleName;
+extern const TextForm kRoleNames;
 extern const TextForm kAddress;
 extern const TextForm kNetwork;
 extern const TextForm kHostOrAddress;

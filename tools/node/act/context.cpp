@@ -1,5 +1,7 @@
 #include "node/act/context.hpp"
 
+#include <algorithm>
+
 #include "ports/agent/client.hpp"
 #include "settings/session_settings.hpp"
 
@@ -54,13 +56,19 @@ Context with_parts(const Context& context, const ServerParts& parts) {
   return copy_with(context, parts, context.sql);
 }
 
+// Another tool's servers have a CA of their own, and their certificates seldom name an address.
 ports::SqlTarget superuser_at(const Context& context, const model::Node& node) {
+  const auto& site = context.cluster.other_site;
+  const bool is_foreign = site.is_foreign && std::ranges::contains(site.addresses, node.address);
+  const std::string theirs =
+      site.is_verified ? context.layout.tls + model::kOtherSiteAuthoritiesFile : "";
   return {.node = node.name,
           .host = node.address,
           .port = context.cluster.postgresql.port,
           .user = model::kNodeRole,
           .passfile = passfile(context),
-          .authorities_file = authorities_file(context),
+          .authorities_file = is_foreign ? theirs : authorities_file(context),
+          .checks_name = !is_foreign,
           .options = settings::session_options(context.cluster),
           .spare_user = context.cluster.postgresql.superuser};
 }

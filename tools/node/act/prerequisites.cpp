@@ -14,8 +14,10 @@
 #include "node/act/login_keeper.hpp"
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/pooler/lookup_keeper.hpp"
+#include "node/act/rights_keeper.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/stray_files.hpp"
+#include "render/subject.hpp"
 
 namespace pgmahout::act {
 
@@ -100,6 +102,18 @@ struct SocketWatch {
   }
 };
 
+// archive_wal prunes whenever it archives, which a standby or a quiet primary does not.
+struct ArchivePruner {
+  static constexpr ports::Duration kInterval{60000};
+  const Context& context;
+
+  void poll() const {
+    const auto done =
+        run_program(within(context, kInterval), {.argv = {render::archive_script(context.layout)}});
+    if (!done) context.log.debug("{}", done.error().what);
+  }
+};
+
 }  // namespace
 
 void keep_prerequisites(const Context& context) {
@@ -112,11 +126,15 @@ void keep_prerequisites(const Context& context) {
   LookupKeeper lookup(context);
   ChangeCounter changes{context};
   SlotKeeper slots(context);
+  RightsKeeper rights(context);
+  ArchivePruner archive{context};
   std::vector<std::function<void()>> tasks{
       [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
       [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); },
       [&] { poll_until_stopped(room, context.deadline, kRoomRetryDelay); },
       [&] { poll_until_stopped(pages, context.deadline, kStrayFilesInterval); },
+      [&] { poll_until_stopped(archive, context.deadline, ArchivePruner::kInterval); },
+      [&] { poll_until_stopped(rights, context.deadline, kLoginsInterval); },
       [&] { poll_until_stopped(socket, context.deadline, kSocketInterval); }};
   if (context.cluster.pooler.wanted)
     tasks.emplace_back([&] { poll_until_stopped(lookup, context.deadline, kLoginsInterval); });

@@ -1,5 +1,6 @@
 #include <set>
 
+#include "model/cluster.hpp"
 #include "node/observe/inspect_parts.hpp"
 
 namespace pgmahout::observe {
@@ -54,13 +55,15 @@ std::vector<model::PortState> inspect_ports(const InspectRequest& request, ports
   constexpr ports::Duration kPortQueryTimeout{4000};
   std::vector<model::PortState> states;
   for (const std::uint16_t port : request.proxy_ports) {
-    const ports::SqlTarget target{.node = request.node,
-                                  .host = request.address,
-                                  .port = port,
-                                  .user = request.pgpool_user,
-                                  .passfile = "/dev/null",
-                                  .password = request.pgpool_password,
-                                  .is_pooler = true};
+    const bool is_pooler = port == request.pooler_port;
+    const ports::SqlTarget target{
+        .node = request.node,
+        .host = request.address,
+        .port = port,
+        .user = is_pooler ? model::kPoolerRole : request.pgpool_user,
+        .passfile = "/dev/null",
+        .password = is_pooler ? request.pooler_password : request.pgpool_password,
+        .is_pooler = true};
     const auto rows =
         ports::query(sql, target, {.text = kIdentifyServer}, deadline.within(kPortQueryTimeout));
     model::PortState state{.port = port};

@@ -19,7 +19,8 @@ namespace pgmahout::observe {
 
 namespace {
 
-constexpr std::array kHelperPackages{"pgbouncer", "haproxy", "patroni", "etcd-server"};
+constexpr std::array kHelperPackages{"pgbouncer", "haproxy", "patroni", "etcd-server",
+                                     "pgbackrest"};
 
 std::vector<std::string> words_in(const std::string& text) {
   std::istringstream words(text);

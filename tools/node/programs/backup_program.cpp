@@ -4,7 +4,9 @@
 #include "model/repositories.hpp"
 #include "node/act/backup/archiver.hpp"
 #include "node/act/backup/aside.hpp"
+#include "node/act/backup/hand_over.hpp"
 #include "node/act/backup/make_backup.hpp"
+#include "node/act/backup/own_repository.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/backup/test_restore.hpp"
 #include "node/act/poll_until_stopped.hpp"
@@ -40,7 +42,8 @@ model::Result<void> archive(const act::Context& context) {
   LedgerKeeper keeper{context};
   context.runner.run(
       {[&] { act::poll_until_stopped(archiver, context.deadline, kArchiverInterval); },
-       [&] { act::poll_until_stopped(keeper, context.deadline, kLedgerInterval); }});
+       [&] { act::poll_until_stopped(keeper, context.deadline, kLedgerInterval); },
+       [&] { act::keep_room_for_data(context); }});
   return {};
 }
 
@@ -62,6 +65,7 @@ model::Result<void> prepare_one(const act::Context& context) {
 }
 
 model::Result<void> prepare(const act::Context& context) {
+  if (auto noted = act::note_own_repository(context); !noted) return noted;
   if (act::sites::read_record(context)) return {};
   auto done = prepare_one(context);
   for (const auto& other : model::by_other_repository(context.cluster)) {
@@ -89,12 +93,6 @@ model::Result<void> test_if_due(const act::Context& context) {
   return {};
 }
 
-// For the one unit that an older site.yml has rendered.
-model::Result<void> scheduled(const act::Context& context) {
-  const auto made = back_up_if_due(context);
-  return made ? test_if_due(context) : made;
-}
-
 struct BackupVerb {
   std::string_view name;
   model::Result<void> (*body)(const act::Context& context);
@@ -104,7 +102,7 @@ constexpr std::array<BackupVerb, 5> kBackupVerbs{{{"archive", archive},
                                                   {"prepare", prepare},
                                                   {"due", back_up_if_due},
                                                   {"test", test_if_due},
-                                                  {"scheduled", scheduled}}};
+                                                  {"hand-over", act::hand_backups_over}}};
 
 model::Result<void> run_backup_verb(const act::Context& context,
                                     const std::vector<std::string>& arguments) {
@@ -113,7 +111,7 @@ model::Result<void> run_backup_verb(const act::Context& context,
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::usage,
                    .what = "unknown command: " + arguments.front(),
-                   .hint = "the commands are archive, prepare, due, test and scheduled"});
+                   .hint = "the commands are archive, prepare, due, test and hand-over"});
 }
 
 }  // namespace

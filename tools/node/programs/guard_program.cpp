@@ -17,6 +17,7 @@
 #include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/prerequisites.hpp"
 #include "node/act/process/tool.hpp"
+#include "node/act/records/alone_record.hpp"
 #include "node/act/records/last_observation.hpp"
 #include "node/act/replication/streaming.hpp"
 #include "node/act/sites/heal_by_role.hpp"
@@ -102,7 +103,8 @@ model::Result<void> heal(const act::Context& context) {
 }
 
 model::Result<void> pass_gates(const act::Context& context) {
-  const auto passed = act::sites::pass_site_gate(act::within(context, kGate));
+  auto passed = act::note_start_without_names(context);
+  if (passed) passed = act::sites::pass_site_gate(act::within(context, kGate));
   return passed ? context.manager.pass_gate(act::within(context, kGate)) : passed;
 }
 

@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "node/act/backup/repository.hpp"
+#include "settings/backup_target.hpp"
 
 namespace pgmahout {
 
@@ -15,6 +16,20 @@ namespace {
 std::optional<ports::local::RemoteBackupRequest> question_of_login() {
   const char* wanted = std::getenv("SSH_ORIGINAL_COMMAND");
   return ports::local::question_in(wanted == nullptr ? "" : wanted);
+}
+
+model::Result<std::vector<std::string>> command_for(
+    const act::Context& context, const ports::local::RemoteBackupRequest& question) {
+  const auto backups = act::backups_of(context);
+  if (!question.is_for_repository)
+    return act::data_identifier(context).transform(
+        [&](const auto& cluster) { return backups.serving(cluster, question); });
+  if (context.cluster.repository_node() == &context.self)
+    return backups.serving_repository(settings::repository_on_node(context.cluster), question);
+  return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                      .what = "the backups do not lie on this node",
+                                      .node = context.self.name,
+                                      .hint = "run site.yml"});
 }
 
 }  // namespace
@@ -36,11 +51,10 @@ model::Result<void> answer_pgbackrest(act::LocalNodeOptions options, spdlog::log
         model::Error{.kind = model::ErrorKind::refused,
                      .what = "the cluster has no backups, so pgBackRest may not read this node",
                      .node = context.self.name});
-  const auto cluster = act::data_identifier(context);
-  if (!cluster) return std::unexpected(cluster.error());
-  auto words = act::backups_of(context).serving(*cluster, *question);
+  auto words = command_for(context, *question);
+  if (!words) return std::unexpected(words.error());
   std::vector<char*> argv;
-  for (auto& word : words) argv.push_back(word.data());
+  for (auto& word : *words) argv.push_back(word.data());
   argv.push_back(nullptr);
   execvp(argv.front(), argv.data());
   return std::unexpected(

@@ -9,6 +9,6 @@
 #   - name: app
 #     owner: app
 # pgmahout_extensions:
-#   - name: pg_stat_statements
+#   - name: vector
 #     database: app
 pgmahout_databases: []

@@ -90,7 +90,7 @@ TEST_CASE("the suggested PostgreSQL is that of the nodes' system") {
       {}, terminal, [](const InitInput& input) { return input.nodes == kNodes ? "debian12" : ""; });
   REQUIRE(said);
   CHECK(contains(terminal.asked[4], "[15]"));
-  CHECK(inventory::new_inventory(*said).pgpool_version == "4.3");
+  CHECK(inventory::new_inventory(*said).system == "debian12");
   CHECK(inventory::new_inventory(*said).cautions.empty());
 }
 

@@ -19,10 +19,11 @@ model::NewInventory asked_sample() {
           .nodes = {{"a", "10.0.0.1"}, {"b", "10.0.0.2"}, {"c", "10.0.0.3"}},
           .vip = "10.0.0.9",
           .network = "10.0.0.0/24",
-          .postgresql_version = "17",
-          .profile = "balanced",
+          .postgresql_version = "15",
+          .profile = "fast",
           .synchronous = "quorum",
-          .ssh_user = "root"};
+          .ssh_user = "root",
+          .names_version = true};
 }
 
 std::expected<model::MadeInventory, model::Errors> made_in(
@@ -98,7 +99,8 @@ TEST_CASE("an adopted server is described, and its values are not read as templa
   REQUIRE(cluster);
   CHECK(cluster->adopt == "b");
   CHECK(cluster->initial_primary().name == "b");
-  CHECK(cluster->postgresql.settings == adopted.postgresql.settings);
+  for (const auto& [name, value] : adopted.postgresql.settings)
+    CHECK(cluster->postgresql.settings.at(name) == value);
   CHECK(cluster->postgresql.hba_rules.front().options == adopted.postgresql.hba_rules[0].options);
   CHECK(cluster->postgresql.users.at(0).password == adopted.postgresql.users[0].password);
   CHECK(cluster->postgresql.users.at(1).password_hash == adopted.postgresql.users[1].password_hash);

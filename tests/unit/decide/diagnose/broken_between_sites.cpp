@@ -25,6 +25,16 @@ std::vector<Broken> broken_between_sites() {
           {"site.not_following", "", leading_with({})},
           {"site.behind", "",
            leading_with({.is_streaming = true, .behind_bytes = 1, .behind_ms = 61000})},
+          {"site.other_access", "n1",
+           [](Diagnosed& reported) {
+             following_with({})(reported);
+             for (int node = 0; node < 3; ++node) {
+               auto& note = *reported.node(node).site;
+               note.writer = "10.0.1.181";
+               note.is_streaming = true;
+               note.has_other_access = node == 1;
+             }
+           }},
           {"site.superseded", "", following_with({.is_down = true})},
           {"site.no_leader", "", following_with({.is_leaving = true})}};
 }

@@ -61,6 +61,17 @@ std::vector<Broken> broken_services() {
       {"backup.late", "",
        [](Diagnosed& reported) { backup_note(reported).ended = "2026-12-01T01:00:00Z"; }},
       {"backup.hole", "", [](Diagnosed& reported) { backup_note(reported).hole_from = "today"; }},
+      {"backup.shortened", "n2",
+       [](Diagnosed& reported) {
+         backup_note(reported).shortened = "2026-12-20T12:00:00Z";
+         reported.cluster.backup.node = "n2";
+         reported.cluster.backup.keep_days = 14;
+         reported.cluster.backup.may_stay_on_nodes = true;
+       }},
+      {"backup.on_nodes", "",
+       [](Diagnosed& reported) { reported.cluster.backup.may_stay_on_nodes = false; }},
+      {"alerts.nobody", "",
+       [](Diagnosed& reported) { reported.cluster.monitoring.may_reach_nobody = false; }},
       {"backup.foreign", "",
        [](Diagnosed& reported) {
          auto& note = backup_note(reported);

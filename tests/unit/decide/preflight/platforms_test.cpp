@@ -1,7 +1,8 @@
-#include "controller/model/platforms.hpp"
+#include "model/platforms.hpp"
 
 #include <doctest/doctest.h>
 
+#include "controller/inventory/host_descriptions.hpp"
 #include "controller/observe/host_system.hpp"
 #include "model/names.hpp"
 
@@ -13,6 +14,10 @@ std::string chosen_for(const model::Combination& wish) {
   const auto chosen = model::choose_combination(wish);
   return std::string(model::name_of(chosen.repository)) + " " + chosen.postgresql + " " +
          chosen.pgpool + ": " + model::caution_about(chosen);
+}
+
+std::string system_of(const std::string& text) {
+  return inventory::read_host_descriptions({text}).system;
 }
 
 }  // namespace
@@ -61,7 +66,7 @@ TEST_CASE("the greeting of sshd tells the system, or nothing") {
 }
 
 TEST_CASE("a host names its system behind whatever its login prints") {
-  CHECK(observe::read_system("This system is watched.\nsystem ubuntu 24.04\n") == "ubuntu24");
-  CHECK(observe::read_system("system rocky 9.4\n") == "el9");
-  CHECK(observe::read_system("").empty());
+  CHECK(system_of("This system is watched.\nsystem ubuntu 24.04\n") == "ubuntu24");
+  CHECK(system_of("system rocky 9.4\n") == "el9");
+  CHECK(system_of("").empty());
 }

@@ -22,7 +22,8 @@ model::NewInventory three_nodes() {
           .postgresql_version = "16",
           .profile = "safe",
           .synchronous = "off",
-          .ssh_user = "ops"};
+          .ssh_user = "ops",
+          .names_version = true};
 }
 
 std::expected<inventory::Loaded, model::Errors> loaded(const model::NewInventory& asked) {

@@ -6,7 +6,6 @@
 #include "controller/act/bootstrap/password.hpp"
 #include "controller/act/init/new_hosts.hpp"
 #include "controller/decide/adoption.hpp"
-#include "controller/decide/known_holes.hpp"
 #include "controller/observe/server_probe.hpp"
 #include "model/stack.hpp"
 #include "model/stored_password.hpp"
@@ -121,7 +120,10 @@ std::expected<Passwords, model::Errors> all_passwords(const model::FoundServer& 
 void settle_connections(const model::NewInventory& inventory, model::AdoptedServer& adopted) {
   model::Cluster cluster;
   cluster.nodes.resize(inventory.nodes.size());
-  if (adopted.num_init_children > 0) cluster.pgpool.num_init_children = adopted.num_init_children;
+  constexpr int kFewestClients = 64;
+  adopted.num_init_children = std::max(adopted.num_init_children, kFewestClients);
+  cluster.pgpool.num_init_children = adopted.num_init_children;
+  cluster.pgpool.max_pool = 1;
   const int derived = settings::derived_max_connections(cluster);
   int& theirs = adopted.postgresql.max_connections;
   if (theirs < derived)
@@ -155,10 +157,6 @@ std::expected<void, model::Errors> describe_server(model::NewInventory& inventor
   wanted.passwords = *std::move(passwords);
   inventory.adopted = decide::adopt(*found, wanted);
   inventory.cautions.clear();  // they are about packages that init would have chosen
-  inventory.pgpool_has_hole =
-      model::traits_of({.stack = inventory.stack}).has_pools &&
-      !decide::open_holes(decide::Program::pgpool, found->pgpool_package, {}).empty();
-  inventory.pgbouncer_crashes = false;  // an adopted server gets none anyway
   inventory.postgresql_version = found->instance.version;
   settle_connections(inventory, *inventory.adopted);
   return {};

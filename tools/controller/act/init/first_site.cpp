@@ -51,6 +51,7 @@ std::expected<FirstSite, model::Errors> read_first_site(
   const auto password = inventory::find_vault_password(inventory::vault_password_file(options));
   auto shared = password ? read_shared(directory, *password) : std::unexpected(password.error());
   if (!shared) return std::unexpected(model::Errors{shared.error()});
+  shared->first = *cluster;
   return FirstSite{directory, *std::move(cluster), {*password, password_file}, *std::move(shared)};
 }
 

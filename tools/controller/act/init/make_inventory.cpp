@@ -6,6 +6,7 @@
 #include "controller/inventory/init/adopted.hpp"
 #include "controller/inventory/init/new_secrets.hpp"
 #include "controller/inventory/init/questions.hpp"
+#include "controller/inventory/init/second_site.hpp"
 #include "controller/inventory/load.hpp"
 #include "controller/inventory/vault.hpp"
 #include "model/server_certificate.hpp"
@@ -22,7 +23,9 @@ constexpr const char* kGitIgnore =
     "/.vault-password\n";
 
 model::Result<model::Secret> secrets_of_database(const MakeInventory& request) {
-  if (request.shared) return request.shared->secrets;
+  if (request.shared)
+    return model::Secret(request.shared->secrets.reveal() +
+                         inventory::secret_access_text(request.shared->first, request.inventory));
   auto text = inventory::new_secrets_text();
   if (!text) return std::unexpected(text.error());
   const auto authority = model::new_authority(request.inventory.cluster_name, std::time(nullptr));
@@ -52,6 +55,9 @@ model::Result<std::vector<inventory::NewFile>> all_files(const MakeInventory& re
   for (auto& file : files)
     if (request.shared && file.path == inventory::kDatabasesFile)
       file.content = request.shared->databases;
+  if (request.shared)
+    if (auto file = inventory::access_file(request.shared->first, request.inventory))
+      files.push_back(*std::move(file));
   auto vault = vault_file(request);
   if (!vault) return std::unexpected(vault.error());
   files.push_back(*std::move(vault));
@@ -72,8 +78,9 @@ std::string in_place(std::string text, const fs::path& written, const std::strin
 // Loads the written inventory just as later commands will.
 model::Errors read_back(const MakeInventory& request, const fs::path& written,
                         model::MadeInventory& made) {
-  const auto loaded =
-      inventory::load({.inventory = written, .vault_password = request.key.password});
+  const auto loaded = inventory::load({.inventory = written,
+                                       .hosts = {.system = request.inventory.system},
+                                       .vault_password = request.key.password});
   model::Errors errors;
   if (!loaded)
     for (const auto& error : loaded.error()) errors.push_back(inventory::with_option_names(error));
@@ -81,6 +88,10 @@ model::Errors read_back(const MakeInventory& request, const fs::path& written,
     for (const auto* lines : {&loaded->warnings, &loaded->notes})
       for (const auto& line : *lines)
         made.warnings.push_back(in_place(line, written, request.directory));
+  if (loaded && !request.inventory.system.empty()) {
+    made.closes_pgpool = loaded->cluster.pgpool.is_for_nodes_only;
+    made.lacks_pooler = !loaded->cluster.pooler.wanted;
+  }
   return errors;
 }
 

@@ -26,6 +26,7 @@ struct VaultKey {
 struct SharedWithFirstSite {
   model::Secret secrets;  ///< the text of the vault
   std::string databases;
+  model::Cluster first;
 };
 
 /// The input of make_inventory().

@@ -3,9 +3,10 @@
 #include <set>
 
 #include "controller/inventory/configuration.hpp"
-#include "controller/model/platforms.hpp"
+#include "controller/inventory/host_descriptions.hpp"
 #include "controller/observe/host_system.hpp"
 #include "controller/observe/ssh_config.hpp"
+#include "model/platforms.hpp"
 
 namespace pgmahout::act {
 
@@ -19,8 +20,8 @@ std::string system_of_host(const model::NewNode& node, const NewHosts& hosts,
   if (!greeting) return {};
   if (auto system = observe::system_in_greeting(*greeting); !system.empty()) return system;
   const auto answer =
-      ports::run_checked(hosts.shell, *target, observe::system_question(), hosts.deadline);
-  return answer ? observe::read_system(answer->output) : "";
+      ports::run_checked(hosts.shell, *target, observe::host_question(), hosts.deadline);
+  return answer ? inventory::read_host_descriptions({answer->output}).system : "";
 }
 
 }  // namespace

@@ -193,8 +193,11 @@ bool is_ours(const model::Cluster& cluster, const MachineProbe& probe,
   if (program == "haproxy" || program == "guard")
     return socket.process == "guard" || (socket.process == "haproxy" && runs("proxy"));
   if (program == "pgbouncer") return socket.process == program && runs("pooler");
+  // The relay for webhooks has the number of Alertmanager's peers, on a loopback address.
   if (program == "prometheus")
-    return socket.process.starts_with("prometheus") && runs("node-exporter");
+    return (socket.process.starts_with("prometheus") ||
+            (socket.process == "python3" && socket.address == "127.0.0.3")) &&
+           runs("node-exporter");
   if (program != "postgres")
     return socket.process == program && (program == "pgpool" || runs(socket.process));
   return is_postgresql(socket) &&

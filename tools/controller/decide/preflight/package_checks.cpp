@@ -4,14 +4,17 @@
 #include <sstream>
 #include <utility>
 
-#include "controller/decide/known_holes.hpp"
 #include "controller/decide/preflight/preflight_tables.hpp"
-#include "controller/model/platforms.hpp"
+#include "controller/model/known_holes.hpp"
+#include "model/platforms.hpp"
 #include "model/stack.hpp"
 
 namespace pgmahout::decide {
 
 namespace {
+
+using model::Exposure;
+using model::Program;
 
 using model::MachineProbe;
 using model::Node;
@@ -161,7 +164,8 @@ Outcome judge_known_holes_of_packages(const PreflightSituation& situation) {
     }
     return of_node;
   });
-  if (auto age = age_of_holes(situation.seen.day); !age.empty()) outcome.note(std::move(age));
+  if (auto age = model::age_of_holes(situation.seen.day); !age.empty())
+    outcome.note(std::move(age));
   return outcome;
 }
 

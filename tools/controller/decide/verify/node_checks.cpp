@@ -7,14 +7,17 @@
 #include <set>
 #include <sstream>
 
-#include "controller/decide/known_holes.hpp"
 #include "controller/decide/verify/same_value.hpp"
 #include "controller/decide/verify/verify_situation.hpp"
+#include "controller/model/known_holes.hpp"
 #include "model/services.hpp"
 
 namespace pgmahout::decide {
 
 namespace {
+
+using model::Exposure;
+using model::Program;
 
 constexpr std::string_view kReloadSysctl =
     "run sysctl --system on that node; if the check still fails, a later file in sysctl.d "
@@ -339,6 +342,7 @@ Outcome judge_holes_of_helpers(const Situation& situation) {
         add_holes(cluster, answered, program, found->second, outcome);
     };
     add(Program::pgbouncer, "pgbouncer", cluster.pooler.wanted);
+    add(Program::pgbackrest, "pgbackrest", cluster.backup.wanted());
     add(Program::haproxy, "haproxy", cluster.proxy.wanted);
     add(Program::patroni, "patroni", has_patroni);
     add(Program::etcd, "etcd-server", has_patroni);
@@ -357,7 +361,8 @@ Outcome judge_known_holes(const Situation& situation) {
       add_holes(situation.cluster, answered, Program::pgpool, state.pgpool->version, of_node);
     return of_node;
   });
-  if (auto age = age_of_holes(situation.inspection.day); !age.empty()) outcome.note(std::move(age));
+  if (auto age = model::age_of_holes(situation.inspection.day); !age.empty())
+    outcome.note(std::move(age));
   return outcome;
 }
 

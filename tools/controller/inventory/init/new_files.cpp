@@ -11,7 +11,6 @@
 #include "controller/inventory/init/proxmox_questions.hpp"
 #include "model/lower_case.hpp"
 #include "model/names.hpp"
-#include "model/stack.hpp"
 
 namespace pgmahout::inventory {
 
@@ -99,147 +98,38 @@ std::string network_text(const model::NewInventory& inventory) {
       yaml_text(inventory.network), yaml_text(inventory.vip));
 }
 
-std::string source_text(const model::NewInventory& inventory) {
-  return fmt::format(
+// Only what the user has chosen, or what an adopted server has.
+std::string choices_text(const model::NewInventory& inventory) {
+  const auto& adopted = inventory.adopted;
+  const bool is_asynchronous = inventory.synchronous == "off";
+  std::string text = fmt::format(
       "---\n"
-      "# distribution: the system's own packages. pgdg: the PostgreSQL project's.\n"
-      "# The versions must be ones that this source has for the nodes' system.\n"
-      "pgmahout_repository: {}\n"
-      "pgmahout_postgresql_version: {}\n",
-      model::name_of(inventory.repository), inventory.postgresql_version);
-}
-
-std::string patroni_versions_text(const model::NewInventory& inventory) {
-  return source_text(inventory) +
-         "# The cluster manager. playbooks/convert.yml changes it later.\n"
-         "pgmahout_stack: patroni\n";
-}
-
-std::string pgpool_versions_text(const model::NewInventory& inventory) {
-  if (inventory.adopted)
-    return fmt::format(
-        "---\n"
-        "# The package source and versions of the adopted server.\n"
-        "pgmahout_repository: {}\n"
-        "pgmahout_postgresql_version: {}\n"
-        "pgmahout_pgpool_version: \"{}\"\n",
-        inventory.adopted->repository, inventory.postgresql_version,
-        inventory.adopted->pgpool_version);
-  return source_text(inventory) +
-         fmt::format("pgmahout_pgpool_version: \"{}\"\n", inventory.pgpool_version);
-}
-
-std::string versions_text(const model::NewInventory& inventory) {
-  constexpr model::PerStack kText{pgpool_versions_text, patroni_versions_text};
-  return kText.of(inventory.stack)(inventory);
-}
-
-// Needed with asynchronous replication: under "required" no failover could ever happen, so the
-// rules refuse that combination.
-constexpr const char* kDurabilityText =
-    "# Asynchronous replication cannot prove that no commit is lost. A failover\n"
-    "# promotes a standby anyway and reports what may be lost.\n"
-    "pgmahout_durability: preferred\n";
-
-std::string failover_text(const model::NewInventory& inventory) {
-  return fmt::format(
-      "---\n"
-      "# The cluster's name in messages.\n"
-      "pgmahout_cluster_name: {}\n"
-      "# How soon an unreachable node counts as failed. fast: after 3 s; balanced: 9 s;\n"
-      "# safe: tolerates live migrations and snapshots.\n"
-      "pgmahout_failover_profile: {}\n"
-      "# After two changes of primary within ten minutes, wait this much longer.\n"
-      "pgmahout_brake_ms: 10000\n"
-      "# If the primary's PostgreSQL crashes, quickest restarts it,\n"
-      "# or fails over if a standby would be writable sooner.\n"
-      "pgmahout_restart: quickest\n"
-      "# Maximum size of each node's WAL archive, and of the WAL that the primary\n"
-      "# keeps for an absent standby. auto: a twentieth and a tenth of the disk.\n"
-      "pgmahout_archive_size: auto\n"
-      "pgmahout_max_slot_wal_keep_size: auto\n"
-      "# There are no backups until you name a repository outside the nodes and put\n"
-      "# its keys into the vault.\n"
-      "# pgmahout_backup_target: https://s3.example.com/bucket\n"
-      "# Which standby must acknowledge a commit. quorum: any; priority: the first;\n"
-      "# off: none, so a failover may lose commits.\n"
-      "pgmahout_synchronous: {}\n"
-      "{}",
-      yaml_text(inventory.cluster_name), inventory.profile, yaml_text(inventory.synchronous),
-      inventory.synchronous == "off" ? kDurabilityText : "");
-}
-
-// An adopted server's clients may not use TLS and must keep working.
-std::string tls_text(const model::NewInventory& inventory) {
-  return fmt::format(
-      "---\n"
-      "# required: all connections are encrypted. offered: the client chooses.\n"
-      "# The CA that signs the servers' certificates is in the vault.\n"
-      "pgmahout_tls: {}\n",
-      inventory.adopted ? "offered" : "required");
-}
-
-constexpr const char* kPoolsText =
-    "# Each Pgpool-II serves as many clients as the smallest node's memory carries\n"
-    "# (0), and keeps one connection to PostgreSQL for each.\n"
-    "pgmahout_num_init_children: 0\n"
-    "pgmahout_max_pool: 1\n";
-
-constexpr const char* kPoolerCrashesText =
-    "# It is off, because this system's PgBouncer 1.18 crashes when some drivers\n"
-    "# cancel a query. Those of libpq do no harm, and 1.21 is repaired.\n";
-
-std::string pgpool_clients_text(const model::NewInventory& inventory) {
-  return fmt::format(
-      "# Pgpool-II (port 9999) admits these networks; none admits only the nodes.\n{}",
-      inventory.pgpool_has_hole
-          ? "# In this system's Pgpool-II a logged-in user can run programs as postgres\n"
-            "# (see pgmahout verify). Name the clients' networks once that is repaired.\n"
-            "pgmahout_pgpool_networks: none\n"
-          : "# pgmahout_pgpool_networks: none\n");
-}
-
-// An adopted server's access rules may depend on client addresses, which HAProxy hides. It gets
-// HAProxy only where its clients would have no other port.
-std::string ports_text(const model::NewInventory& inventory) {
-  const bool lacks_pooler = inventory.pgbouncer_crashes;
-  std::string proxy = fmt::format(
-      "---\n"
-      "# HAProxy on every node: port 5000 leads to the primary, wherever it is, and\n"
-      "# port 5001 to a standby.\n"
-      "pgmahout_haproxy: {}\n"
-      "# PgBouncer in front of it: port 6432 pools transactions, and its clients get\n"
-      "# no error from a planned change of primary.\n{}"
-      "pgmahout_pgbouncer: {}\n"
-      "# A role's sessions serve all databases, however many there are. This needs\n"
-      "# PgBouncer 1.24.\n"
-      "pgmahout_pgbouncer_shares_sessions: {}\n",
-      !inventory.adopted || inventory.vip.empty() || inventory.pgpool_has_hole,
-      lacks_pooler ? kPoolerCrashesText : "", !inventory.adopted && !lacks_pooler, !lacks_pooler);
-  if (!model::traits_of({.stack = inventory.stack}).has_pools) return proxy;
-  // An adopted server's pools follow the sessions that it had.
-  const char* pools = inventory.adopted ? "" : kPoolsText;
-  return proxy + pgpool_clients_text(inventory) + pools +
-         "# Pgpool-II sends all queries to the primary, so that a client always sees its\n"
-         "# own writes.\n"
-         "pgmahout_balance_reads: false\n"
-         "# When all connections are in use, refuse new clients instead of queuing them.\n"
-         "pgmahout_pgpool_settings:\n"
-         "  reserved_connections: 1\n";
-}
-
-// An adopted server often has monitoring already.
-std::string monitoring_text(const model::NewInventory& inventory) {
-  return fmt::format(
-      "---\n"
-      "# Every node runs a Prometheus that watches all of them, with a page at\n"
-      "# http://NODE:9090/user/ and alerts. exporters: you have a Prometheus of your\n"
-      "# own. off: no monitoring and no alerts.\n"
-      "pgmahout_monitoring: {}\n"
-      "# Where alerts are sent. Put a webhook URL that contains a key into the vault.\n"
-      "# pgmahout_alert_receivers: ops@example.com, https://hooks.example.com/KEY\n"
-      "# pgmahout_mail_server: smtp.example.com:587\n",
-      yaml_text(inventory.adopted || !inventory.has_monitoring ? "off" : "prometheus"));
+      "# pgmahout settings lists all settings, and the defaults of the others.\n"
+      "pgmahout_cluster_name: {}\n",
+      yaml_text(inventory.cluster_name));
+  const auto add = [&](bool is_chosen, const char* key, const std::string& value) {
+    if (is_chosen) text += fmt::format("pgmahout_{}: {}\n", key, value);
+  };
+  add(model::PerStack(false, true).of(inventory.stack), "stack",
+      std::string(model::name_of(inventory.stack)));
+  add(inventory.names_version, "postgresql_version", inventory.postgresql_version);
+  add(inventory.takes_pgdg, "repository", "pgdg");
+  if (adopted) {
+    add(true, "repository", adopted->repository);
+    add(true, "pgpool_version", yaml_text(adopted->pgpool_version));
+    add(true, "tls", "offered # as its access rules do");
+  }
+  add(inventory.profile != (is_asynchronous ? "balanced" : "fast"), "failover_profile",
+      inventory.profile);
+  add(inventory.synchronous != "quorum", "synchronous", yaml_text(inventory.synchronous));
+  add(is_asynchronous, "durability", "preferred # a failover may lose commits, and reports that");
+  return text +
+         "# Backups lie on one of the nodes until you name a place outside.\n"
+         "# Its keys belong into the vault.\n"
+         "# pgmahout_backup_target: https://s3.example.com/bucket\n"
+         "# Alerts reach nobody until you name receivers. A webhook's key is a secret too.\n"
+         "# pgmahout_alert_receivers: ops@example.com, https://hooks.example.com/KEY\n"
+         "# pgmahout_mail_server: smtp.example.com:587\n";
 }
 
 constexpr const char* kDatabasesText =
@@ -253,19 +143,7 @@ constexpr const char* kDatabasesText =
     "  - name: app\n"
     "    owner: app\n"
     "    # readers: [reports]\n"
-    "# Further extensions take one line each, as in {name: vector, database: app}.\n"
-    "# This one counts the statements of all databases for pgmahout queries.\n"
-    "pgmahout_extensions:\n"
-    "  - {name: pg_stat_statements, database: postgres}\n"
-    "# Parameters of postgresql.conf. Slow statements are logged, as lock waits are.\n"
-    "# Statements such as ALTER ROLE are not counted, because they hold passwords.\n"
-    "pgmahout_postgresql_settings:\n"
-    "  log_min_duration_statement: 1s\n"
-    "  log_parameter_max_length: 0\n"
-    "  pg_stat_statements.track_utility: \"off\"\n"
-    "# Superusers can log in from the nodes only. To allow another host at port\n"
-    "# 5432, add a rule to pgmahout_postgresql_hba.\n"
-    "pgmahout_superuser_from_network: false\n";
+    "# pgmahout_extensions: [{name: vector, database: app}]\n";
 
 }  // namespace
 
@@ -304,7 +182,9 @@ NewFile other_site_file(const model::OtherSite& site) {
       "# Both inventories must keep the same vault, users and databases.\n";
   if (site.is_foreign) {
     key = "pgmahout_migrates_from";
-    about = "# The servers that this cluster follows. Remove this file when it has taken over.\n";
+    about =
+        "# The servers that this cluster follows. Remove this file when it has taken over.\n"
+        "# Add pgmahout_migrates_from_ca, by which they are verified.\n";
   }
   return {"group_vars/postgres/other_site.yml",
           fmt::format("---\n{}{}: {}\n", about, key,
@@ -316,14 +196,10 @@ std::vector<NewFile> open_files(const model::NewInventory& inventory) {
   const auto& adopted = inventory.adopted;
   std::vector<NewFile> files{
       {"hosts.yml", hosts_text(inventory)},
+      {group + "cluster.yml", choices_text(inventory)},
       {group + "connection.yml", connection_text(inventory)},
       {std::string(kDatabasesFile), adopted ? adopted_users_text(*adopted) : kDatabasesText},
-      {group + "failover.yml", failover_text(inventory)},
-      {group + "monitoring.yml", monitoring_text(inventory)},
-      {group + "network.yml", network_text(inventory)},
-      {group + "ports.yml", ports_text(inventory)},
-      {group + "tls.yml", tls_text(inventory)},
-      {group + "versions.yml", versions_text(inventory)}};
+      {group + "network.yml", network_text(inventory)}};
   if (inventory.proxmox) files.push_back({group + "proxmox.yml", proxmox_text(*inventory.proxmox)});
   if (inventory.other_site.exists()) files.push_back(other_site_file(inventory.other_site));
   if (adopted) files.push_back({group + "adopted.yml", adopted_text(*adopted)});

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "controller/inventory/init/new_files.hpp"
-#include "controller/model/platforms.hpp"
 #include "model/parse.hpp"
+#include "model/platforms.hpp"
 #include "settings/address.hpp"
 
 namespace pgmahout::inventory {

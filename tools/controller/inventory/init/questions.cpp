@@ -9,8 +9,8 @@
 #include <sstream>
 
 #include "controller/inventory/init/proxmox_questions.hpp"
-#include "controller/model/platforms.hpp"
 #include "model/names.hpp"
+#include "model/platforms.hpp"
 #include "settings/address.hpp"
 #include "settings/scalars.hpp"
 #include "settings/settings.hpp"
@@ -90,13 +90,9 @@ model::Combination combination_for(const InitInput& input) {
        .ipv6 = input.vip.contains(':') || input.nodes.contains(':')});
 }
 
-std::vector<std::string> cautions_for(const InitInput& input, const model::Combination& chosen) {
+std::vector<std::string> cautions_for(const model::Combination& chosen) {
   if (auto caution = model::caution_about(chosen); !caution.empty()) return {caution};
-  if (!input.system.empty()) return {};
-  return {fmt::format(
-      "the hosts did not tell their system, so the packages are those of {}. For another system, "
-      "use --system or edit group_vars/postgres/versions.yml",
-      model::find_platform(chosen.system)->name)};
+  return {};
 }
 
 std::vector<model::NewNode> nodes_of(const InitInput& input) {
@@ -299,6 +295,8 @@ model::Result<void> check_witness(const InitInput& input) {
 
 model::NewInventory new_inventory(const InitInput& input) {
   const auto chosen = combination_for(input);
+  auto unasked = input;
+  unasked.postgresql_version.clear();
   return {.cluster_name = input.cluster_name,
           .nodes = with_witness_last(input),
           .vip = input.vip == kNoVip ? "" : input.vip,
@@ -310,12 +308,11 @@ model::NewInventory new_inventory(const InitInput& input) {
           .synchronous = input.synchronous,
           .stack = chosen.stack,
           .ssh_user = input.ssh_user,
-          .repository = chosen.repository,
-          .pgpool_version = chosen.pgpool,
-          .has_monitoring = !chosen.system.starts_with("el"),  // EL has no packages for it
-          .pgpool_has_hole = chosen.pgpool_has_hole,
-          .pgbouncer_crashes = chosen.pgbouncer_crashes,
-          .cautions = cautions_for(input, chosen),
+          .system = input.system,
+          .names_version =
+              input.pgdg || input.postgresql_version != combination_for(unasked).postgresql,
+          .takes_pgdg = input.pgdg,
+          .cautions = cautions_for(chosen),
           .proxmox = input.proxmox ? std::optional(new_proxmox(input)) : std::nullopt};
 }
 

@@ -27,7 +27,7 @@ struct InitInput {
   std::string synchronous;
   std::string stack;
   std::string ssh_user;
-  std::string system;    ///< of the nodes, as controller/model/platforms.hpp names it
+  std::string system;    ///< of the nodes, as model/platforms.hpp names it
   bool pgdg = false;     ///< the PostgreSQL project's packages are wanted
   bool proxmox = false;  ///< the machines are to be made
   std::string proxmox_url;

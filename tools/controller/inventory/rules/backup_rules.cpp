@@ -40,22 +40,25 @@ void one_way_to_archive(const RuleContext& context) {
   for (const auto& [name, value] : cluster.postgresql.settings)
     if (model::lower_case(name) == "archive_command" ||
         model::lower_case(name) == "archive_library")
-      context.refuse_parameter(
-          name, name + " would keep WAL from reaching pgmahout_backup_target",
-          "remove it, or leave backups to the program that it calls and remove "
-          "pgmahout_backup_target");
+      context.refuse_parameter(name, name + " would keep WAL from reaching pgmahout_backup_target",
+                               "remove it, or leave backups to the program that it calls and "
+                               "remove pgmahout_backup_target");
 }
 
 void check_place(const RuleContext& context, const model::Cluster& cluster) {
+  const auto on_node = settings::repository_on_node(cluster);
+  const auto& place = on_node.empty() ? cluster.backup.target : on_node;
   for (const auto& directory :
        {cluster.postgresql.data_directory, cluster.postgresql.archive_directory})
-    if ((cluster.backup.target + "/").starts_with(directory + "/"))
-      context.refuse(cluster.backup.target + " is inside " + directory,
+    if ((place + "/").starts_with(directory + "/"))
+      context.refuse(place + " is inside " + directory,
                      "name a directory of another machine that every node has mounted");
-  const auto host = settings::parse_backup_host(cluster.backup.target);
+  const auto host = settings::backup_host_of(cluster);
   for (const auto& node : cluster.nodes)
     if (host && (host->host == node.name || host->host == node.address))
-      context.refuse("the backups would be lost with the node " + node.name,
+      context.refuse(cluster.backup.is_second
+                         ? "the second repository would be lost with the node " + node.name
+                         : node.name + " cannot make backups, because it has no current data",
                      "name a host of the inventory outside of the group postgres");
 }
 
@@ -70,7 +73,7 @@ void second_repository_differs(const RuleContext& context) {
     else if ((target + "/").starts_with(first + "/") || (first + "/").starts_with(target + "/"))
       context.refuse("both repositories are in the same place",
                      "name one that does not fail with the first");
-    else if (settings::parse_backup_host(first) && settings::parse_backup_host(target))
+    else if (settings::backup_host_of(context.cluster()) && settings::parse_backup_host(target))
       context.refuse("only one of the repositories can be a host that is reached by SSH",
                      "take an object store or a mounted directory for the other");
     check_keys(context, second.backup);

@@ -94,7 +94,8 @@ void no_secrets_in_hba(const RuleContext& context) {
 
 void pods_have_network(const RuleContext& context) {
   if (context.cluster().kubernetes.networks.empty())
-    context.refuse("a replica needs it", "set it to the pods' network, and run site.yml");
+    context.refuse("without it anybody could log in from anywhere",
+                   "set it to the pods' network; for a replica, then run site.yml");
 }
 
 void superuser_is_postgres(const RuleContext& context) {
@@ -106,6 +107,7 @@ void superuser_is_postgres(const RuleContext& context) {
 constexpr auto kManifestRules = std::to_array<Rule>({
     {"cnpg-name", "The name is a short DNS label.", kCnpgName, cnpg_takes_name},
     {"cnpg-image", "The image's tag names the major version.", kCnpgImage, image_names_version},
+    {"cnpg-network", "The pods' network is known.", kCnpgNetworks, pods_have_network},
     {"cnpg-parameters", "No parameter is the operator's.", kCnpgSettings, no_fixed_parameters},
     {"cnpg-sizes", "The sizes of memory and WAL fit.", kCnpgSettings, cnpg_takes_sizes},
     {"cnpg-roles", "No role is the operator's.", kCnpgUsers, no_roles_of_cnpg},
@@ -113,7 +115,6 @@ constexpr auto kManifestRules = std::to_array<Rule>({
 });
 
 constexpr auto kReplicaRules = std::to_array<Rule>({
-    {"replica-network", "The pods' network is known.", kCnpgNetworks, pods_have_network},
     {"replica-superuser", "The superuser is postgres.", kCnpgSuperuser, superuser_is_postgres},
 });
 

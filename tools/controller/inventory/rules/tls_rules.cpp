@@ -90,7 +90,7 @@ void required_can_be(const RuleContext& context) {
     if (node.in_use && !model::is_signed_by(node.postgresql_certificate, cluster.tls.authorities))
       return context.refuse(
           fmt::format("the server on {} has no certificate of the authority yet", node.name),
-          "run site.yml once with pgmahout_tls: offered, which installs it, then with required");
+          "run site.yml once with -e pgmahout_tls=offered, which installs it, then without");
   }
 }
 

@@ -23,4 +23,11 @@ model::Result<BackupPair> choose_for_backup(const model::Observation& seen,
   return BackupPair{.maker = maker->name, .primary = primary->name};
 }
 
+model::Result<BackupPair> choose_maker(const model::Observation& seen,
+                                       const model::Cluster& cluster) {
+  auto pair = choose_for_backup(seen, cluster.replication);
+  if (pair && cluster.repository_node() != nullptr) pair->maker = cluster.backup.node;
+  return pair;
+}
+
 }  // namespace pgmahout::decide

@@ -2,9 +2,9 @@
 
 #include <string>
 
+#include "model/cluster.hpp"
 #include "model/error.hpp"
 #include "model/node_state.hpp"
-#include "model/replication.hpp"
 
 namespace pgmahout::decide {
 
@@ -21,5 +21,9 @@ struct BackupPair {
 /// observation make the same choice. Refused unless there is exactly one primary.
 [[nodiscard]] model::Result<BackupPair> choose_for_backup(const model::Observation& seen,
                                                           const model::Replication& replication);
+
+/// The same, except that only the node on which the backups lie can write one there.
+[[nodiscard]] model::Result<BackupPair> choose_maker(const model::Observation& seen,
+                                                     const model::Cluster& cluster);
 
 }  // namespace pgmahout::decide

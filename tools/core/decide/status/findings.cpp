@@ -817,6 +817,22 @@ void add_backup_note(const model::Node& node, const BackupNote& note, Findings& 
                      note.why_it_waits + outlook_of_waiting_wal(note));
 }
 
+void add_shortened(const Evidence& evidence, Findings& findings) {
+  constexpr std::int64_t kSecondsOfDay = 86400;
+  const auto* node = evidence.cluster.repository_node();
+  const auto* report = node == nullptr ? nullptr : evidence.report(*node);
+  if (report == nullptr || !report->backup) return;
+  const auto& note = *report->backup;
+  const auto age =
+      model::parse_moment(note.now).value_or(0) - model::parse_moment(note.shortened).value_or(0);
+  if (note.shortened.empty() || age > evidence.cluster.backup.keep_days * kSecondsOfDay) return;
+  auto& finding = findings.add(
+      "backup.shortened", node->name,
+      "backups were deleted for lack of disk space on " + note.shortened + "; " +
+          (note.since.empty() ? "none is left" : "a restore can go back to " + note.since));
+  if (age > kSecondsOfDay && !note.since.empty()) finding.severity = Severity::note;
+}
+
 model::Finding with_second_named(model::Finding finding) {
   finding.what = "second repository: " + finding.what;
   for (const std::string_view unit : {"pgmahout-archive", "pgmahout-backup"})
@@ -841,6 +857,7 @@ void find_in_backups(const Evidence& evidence, Findings& findings) {
                  "it has the data of " + evidence.report(*node)->going_back->moment +
                      ", and that restore has not finished");
   if (evidence.cluster.backup.wanted()) find_in_repository(evidence, findings);
+  add_shortened(evidence, findings);
   if (evidence.cluster.second_repository.target.empty()) return;
   const auto reports = of_second_repository(evidence.reports);
   Findings second;

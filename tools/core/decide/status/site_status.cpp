@@ -49,6 +49,9 @@ void find_as_follower(const Evidence& evidence, const model::SiteStatus& status,
   }
   for (const auto& node : evidence.cluster.servers()) {
     const auto* note = site_note_of(evidence, node);
+    if (note != nullptr && note->has_other_access)
+      findings.add("site.other_access", node.name,
+                   "its access rules differ from those of the leading site");
     if (evidence.is_silent(node) || (note != nullptr && note->is_streaming)) continue;
     if (note == nullptr || !note->record)
       findings.add("site.not_following", node.name, "it was not told to follow the other site")

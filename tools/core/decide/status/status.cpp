@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "decide/status/finding_list.hpp"
 #include "decide/status/findings.hpp"
 #include "decide/status/node_status.hpp"
 #include "decide/status/readiness.hpp"
@@ -53,6 +54,23 @@ std::string second_repository(const Evidence& evidence) {
   return last_backup(second) + (test.empty() ? "" : "; test restore " + test);
 }
 
+// With exporters alone, somebody else's Prometheus alerts.
+std::vector<model::Finding> precautions_left(const model::Cluster& cluster) {
+  Findings findings;
+  const auto& backup = cluster.backup;
+  if (!backup.may_stay_on_nodes && !backup.wanted())
+    findings.add("backup.on_nodes", "", "pgmahout makes no backups");
+  else if (!backup.may_stay_on_nodes && !backup.node.empty() &&
+           cluster.second_repository.target.empty())
+    findings.add("backup.on_nodes", "", "the backups lie only on " + backup.node);
+  const auto& monitoring = cluster.monitoring;
+  if (!monitoring.may_reach_nobody && !monitoring.wanted())
+    findings.add("alerts.nobody", "", "there are no alerts, because pgmahout_monitoring is off");
+  else if (!monitoring.may_reach_nobody && monitoring.has_prometheus() && !monitoring.has_receivers)
+    findings.add("alerts.nobody", "", "alerts reach nobody");
+  return std::move(findings).worst_first();
+}
+
 }  // namespace
 
 model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Reports& reports,
@@ -73,6 +91,7 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
                               .last_backup = last_backup(evidence),
                               .manager = model::traits_of(cluster).manager,
                               .arbiter = model::traits_of(cluster).arbiter};
+  status.findings.append_range(precautions_left(cluster));
   status.readiness = judge_readiness(evidence, status.findings);
   status.site = site_status(evidence);
   status.logical_slots = slot_fates(evidence);

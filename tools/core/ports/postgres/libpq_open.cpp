@@ -34,7 +34,7 @@ std::vector<Keyword> keywords_of(const SqlTarget& target, const Deadline& deadli
   if (!target.passfile.empty()) keywords.emplace_back("passfile", target.passfile);
   if (!target.password.empty()) keywords.emplace_back("password", target.password.reveal());
   if (!target.authorities_file.empty()) {
-    keywords.emplace_back("sslmode", "verify-full");
+    keywords.emplace_back("sslmode", target.checks_name ? "verify-full" : "verify-ca");
     keywords.emplace_back("sslrootcert", target.authorities_file);
   }
   return keywords;

@@ -182,6 +182,7 @@ bool Archiver::bring(const std::string& file, const Server& server) {
 void Archiver::failed(const model::Error& error) {
   const auto& clock = context_.deadline.clock();
   again_ = clock.now() + kPushRetryDelay;
+  prepared_for_ = {};  // the repository may be gone with its node
   if (failing_since_.empty()) failing_since_ = ports::timestamp(clock);
   note_waiting_wal(context_, failing_since_, error.what, measure_queue(context_));
   if (error.what == failure_) return;

@@ -14,12 +14,6 @@ namespace pgmahout::act {
 
 namespace {
 
-std::string scratch_directory(const Context& context) {
-  const auto& given = context.cluster.backup.test_directory;
-  if (!given.empty()) return given + "/pgmahout-" + context.self.name + "/restored";
-  return context.cluster.postgresql.data_directory + ".pgmahout-restored";
-}
-
 model::Error refused(const Context& context, std::string what, std::string hint) {
   return {.kind = model::ErrorKind::refused,
           .what = std::move(what),
@@ -94,6 +88,12 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
 }
 
 }  // namespace
+
+std::string scratch_directory(const Context& context) {
+  const auto& given = context.cluster.backup.test_directory;
+  if (!given.empty()) return given + "/pgmahout-" + context.self.name + "/restored";
+  return context.cluster.postgresql.data_directory + ".pgmahout-restored";
+}
 
 model::Result<Aside> restore_aside(const Context& context, ports::Backups& backups,
                                    const AsideOrder& order) {

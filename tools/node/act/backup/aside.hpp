@@ -33,6 +33,9 @@ struct Aside {
 [[nodiscard]] model::Result<Aside> restore_aside(const Context& context, ports::Backups& backups,
                                                  const AsideOrder& order);
 
+/// Where a test restore has its copy.
+[[nodiscard]] std::string scratch_directory(const Context& context);
+
 /// Locks the scratch directory next to the data directory while the result lives, and removes the
 /// leftovers of an interrupted run. Kind refused: another run holds the lock.
 [[nodiscard]] model::Result<ports::FileDescriptor> take_scratch(const Context& context);

@@ -11,6 +11,7 @@
 #include "model/repositories.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/backup/note.hpp"
+#include "node/act/backup/own_repository.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/long_work.hpp"
@@ -101,10 +102,13 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
   if (context.cluster.backup.is_second)
     if (auto done = make_lock_database(context, primary); !done)
       return std::unexpected(done.error());
+  if (auto done = check_room_for(context, backups, order.kind); !done)
+    return std::unexpected(done.error());
   if (auto done = await_checkpoint(context, primary); !done) return std::unexpected(done.error());
   if (primary.name != context.self.name) order.primary = &primary;
   auto done = back_up(context, backups, *cluster, primary, order);
-  if (!done && order.primary != nullptr && done.error().what == ports::local::kOtherVersion)
+  if (!done && order.primary != nullptr && context.cluster.repository_node() == nullptr &&
+      done.error().what == ports::local::kOtherVersion)
     done = leave_to_primary(context, order);
   if (!done) return std::unexpected(done.error());
   const auto surveyed = survey_own(context, backups);
@@ -131,6 +135,7 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
   auto kind =
       decide::due_backup(context.cluster.backup, decide::backups_on_history(*there, history),
                          local_minutes(now(context)), local_minutes);
+  if (wants_new_full(context, *there)) kind = model::BackupKind::full;
   if (!kind) {
     const auto surveyed = survey_own(context, backups);
     if (!surveyed) return std::unexpected(surveyed.error());
@@ -151,7 +156,7 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
 
 model::Result<void> make_due_backup(const Context& context, ports::Backups& backups) {
   const auto seen = poll_servers(context);
-  const auto pair = decide::choose_for_backup(seen, context.cluster.replication);
+  const auto pair = decide::choose_maker(seen, context.cluster);
   if (!pair) return std::unexpected(pair.error());
   if (pair->maker != context.self.name) {
     note_no_backup_here(context);

@@ -11,6 +11,7 @@ namespace {
 // Separate records, because different programs write them.
 constexpr const char* kWaitingRecord = "waiting_wal.json";
 constexpr const char* kWindowRecord = "backup_window.json";
+constexpr const char* kShortenedRecord = "backups_shortened.json";
 
 std::string record_of_repository(const Context& context, std::string name) {
   return name.insert(name.find('.'), context.cluster.backup.suffix());
@@ -55,7 +56,12 @@ model::BackupNote noted_backups(const Context& context) {
           .hole_to = text_in(window, "hole_to"),
           .cluster = text_in(window, "cluster"),
           .timeline = model::field<std::uint32_t>(window, "timeline", 0),
-          .now = ports::timestamp(context.deadline.clock())};
+          .now = ports::timestamp(context.deadline.clock()),
+          .shortened = text_in(read_record(context, kShortenedRecord), "at")};
+}
+
+void note_shortened(const Context& context) {
+  write_record(context, kShortenedRecord, {{"at", ports::timestamp(context.deadline.clock())}});
 }
 
 void note_last_backup(const Context& context, const model::StoredBackups& there) {

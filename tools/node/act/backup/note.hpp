@@ -16,6 +16,9 @@ namespace pgmahout::act {
 /// Records the latest backup and clears any failure.
 void note_last_backup(const Context& context, const model::StoredBackups& there);
 
+/// Records that backups were deleted before their time.
+void note_shortened(const Context& context);
+
 /// Records why the due backup failed. Keeps the time of the first failure.
 void note_missing_backup(const Context& context, const std::string& why);
 

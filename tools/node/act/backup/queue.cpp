@@ -7,7 +7,6 @@
 #include "model/repositories.hpp"
 #include "model/wal_file.hpp"
 #include "node/observe/sql_values.hpp"
-#include "settings/disk_limits.hpp"
 
 namespace pgmahout::act {
 
@@ -37,11 +36,8 @@ double room_of_archive(const model::Cluster& cluster) {
   constexpr std::uintmax_t kStaysFree = std::uintmax_t{2} << 30U;
   std::error_code failure;
   const auto disk = std::filesystem::space(postgresql.archive_directory, failure);
-  const double room = usage_of(postgresql.archive_directory).bytes +
-                      static_cast<double>(disk.available) -
-                      static_cast<double>(std::min(disk.capacity / 10, kStaysFree));
-  const auto most = model::wal_kilobytes(settings::archive_limit(cluster));
-  return most < 0 ? room : std::min(room, static_cast<double>(most) * 1024);
+  return usage_of(postgresql.archive_directory).bytes + static_cast<double>(disk.available) -
+         static_cast<double>(std::min(disk.capacity / 10, kStaysFree));
 }
 
 }  // namespace

@@ -53,6 +53,7 @@ model::Timeline newest_timeline(const std::vector<model::ArchivedWal>& wal,
 }
 
 model::Lsn first_needed(const model::BackupSurvey& found, const SurveyOrder& order) {
+  if (order.lists_all && !found.backups.empty()) return found.backups.front().begin;
   if (order.checked && order.checked->timeline == found.history.timeline) return order.checked->lsn;
   const auto backup = decide::choose_backup(found.backups, found.history, order.target);
   return backup ? backup->begin : model::kLastLsn;
@@ -159,13 +160,15 @@ model::Result<model::BackupSurvey> survey(const Context& context, ports::Backups
   return found;
 }
 
-model::Result<model::BackupSurvey> survey_own(const Context& context, ports::Backups& backups) {
+model::Result<model::BackupSurvey> survey_own(const Context& context, ports::Backups& backups,
+                                              bool lists_all) {
   const auto cluster = data_identifier(context);
   if (!cluster) return std::unexpected(cluster.error());
   const auto earlier = noted_survey(context, *cluster);
-  auto found =
-      survey(context, backups, *cluster,
-             {.own = running_timeline(context, &context.self), .checked = earlier.checked});
+  auto found = survey(context, backups, *cluster,
+                      {.own = running_timeline(context, &context.self),
+                       .checked = earlier.checked,
+                       .lists_all = lists_all});
   if (!found) return found;
   if (const auto& hole = earlier.hole; hole && hole->begin < found->since &&
                                        !found->backups.empty() &&

@@ -26,6 +26,7 @@ struct SurveyOrder {
   model::RestoreTarget target;
   /// Or only from here, if an earlier survey has seen that timeline whole up to there.
   std::optional<model::WalPosition> checked;
+  bool lists_all = false;  ///< or from the oldest backup on
 };
 
 /// Lists that cluster's backups, and the WAL gaps along a timeline.
@@ -37,7 +38,8 @@ struct SurveyOrder {
 /// survey() for this node's cluster, with the last gap that earlier ones have found. Records the
 /// result for the status.
 [[nodiscard]] model::Result<model::BackupSurvey> survey_own(const Context& context,
-                                                            ports::Backups& backups);
+                                                            ports::Backups& backups,
+                                                            bool lists_all = false);
 
 /// Only the backups, which needs no list of WAL.
 [[nodiscard]] model::Result<model::StoredBackups> list_own(const Context& context,

@@ -68,7 +68,7 @@ model::Result<void> check_all(const Context& context, const Aside& aside) {
 
 model::Result<void> try_some_moment(const Context& context, ports::Backups& backups,
                                     AsideOrder& order) {
-  const auto there = survey_own(context, backups);
+  const auto there = survey_own(context, backups, /*lists_all=*/true);
   if (!there) return std::unexpected(there.error());
   const auto try_moment = [&](std::int64_t moment) {
     order.target = {model::RestoreTarget::By::time, model::moment_in_words(moment)};

@@ -40,15 +40,27 @@ model::Result<void> replace_identifier(const Context& context, const std::string
       {.argv = {context.layout.postgresql_bin + "/pg_resetwal", "--force", "--pgdata=" + data}}));
 }
 
-// The table's trigger fails unless the library is preloaded, which the copy need not do.
-constexpr const char* kDisableJobs = R"(DO $$ BEGIN
+// - The trigger of pg_cron's table fails unless the library is preloaded, which the copy need not
+// do.
+// - A foreign server without an address would be the local one.
+constexpr const char* kCutTiesOfDatabase = R"(DO $$ DECLARE mapping record; jobs regclass; BEGIN
+  SET LOCAL session_replication_role = replica;
   IF EXISTS (SELECT FROM pg_extension WHERE extname = 'pg_cron') THEN
-    SET LOCAL session_replication_role = replica;
     UPDATE cron.job SET active = false;
   END IF;
+  FOR jobs IN SELECT oid FROM pg_class WHERE relname = 'bgw_job' AND relkind = 'r' AND relnamespace::regnamespace::text ^@ '_timescaledb_' LOOP
+    EXECUTE format('UPDATE %s SET scheduled = false', jobs);
+  END LOOP;
+  FOR mapping IN SELECT * FROM pg_user_mappings LOOP
+    EXECUTE format('DROP USER MAPPING FOR %s SERVER %I',
+                   CASE mapping.umuser WHEN 0 THEN 'PUBLIC' ELSE quote_ident(mapping.usename) END, mapping.srvname);
+  END LOOP;
+  UPDATE pg_foreign_server SET srvoptions = '{host=of-the-original.invalid}'
+   WHERE srvfdw NOT IN (SELECT oid FROM pg_foreign_data_wrapper WHERE fdwname = 'file_fdw');
+  UPDATE pg_foreign_table SET ftoptions = '{program=false}' WHERE EXISTS (SELECT FROM unnest(ftoptions) AS each WHERE each ^@ 'program=');
 END $$)";
 
-model::Result<void> disable_jobs(const Context& context, const PrivateServer& server) {
+model::Result<void> cut_ties_of_databases(const Context& context, const PrivateServer& server) {
   auto target = as_accepted(context, server.login());
   const auto databases =
       ports::query(context.sql, target, {.text = observe::kOpenDatabases}, context.deadline);
@@ -57,7 +69,7 @@ model::Result<void> disable_jobs(const Context& context, const PrivateServer& se
   for (const auto& database : observe::first_column(*databases)) {
     target.database = database;
     if (const auto done =
-            ports::query(context.sql, target, {.text = kDisableJobs}, context.deadline);
+            ports::query(context.sql, target, {.text = kCutTiesOfDatabase}, context.deadline);
         !done)
       return std::unexpected(done.error());
   }
@@ -73,7 +85,7 @@ model::Result<void> cut_ties(const Context& context, const PrivateServer& server
             "UPDATE pg_subscription SET subenabled = false, subslotname = NULL, subconninfo = ''"},
        {.text = "UPDATE pg_authid SET rolpassword = NULL WHERE rolpassword IS NOT NULL"}}};
   const auto done = context.sql.run(server.login(), queries, context.deadline);
-  return done ? disable_jobs(context, server) : model::without_value(done);
+  return done ? cut_ties_of_databases(context, server) : model::without_value(done);
 }
 
 model::Result<void> give_identity(const Context& context, PrivateServer& server,

@@ -79,6 +79,7 @@ PortWatch::Round PortWatch::latest() const {
 void PortWatch::poll() {
   Round round{.number = latest().number + 1, .begun = now()};
   password_ = password_of(context_, context_.cluster.pgpool.user);
+  if (pooler_.number != 0) pooler_password_ = password_of(context_, model::kPoolerRole);
   // An operation that has paused failovers may be counting the last commits.
   may_commit_ = !is_paused(context_) || is_paused_by(context_, model::kByPerson);
   const bool is_server_left_out =
@@ -117,15 +118,17 @@ void PortWatch::probe(Port& port) {
 }
 
 // A lock on a catalog of postgres need not concern any client. PgBouncer would keep a session of
-// template1 open, which blocks CREATE DATABASE.
+// template1 open, which blocks CREATE DATABASE. Its probe has no rights, because a hole may give
+// them to clients.
 observe::ProbeAnswer PortWatch::ask(const Port& port, const model::Node& node,
                                     bool& used_spare) const {
-  ports::SqlTarget target{.node = node.name,
-                          .host = node.address,
-                          .port = port.number,
-                          .user = context_.cluster.pgpool.user,
-                          .password = password_,
-                          .is_pooler = port.is_pooler};
+  ports::SqlTarget target{
+      .node = node.name,
+      .host = node.address,
+      .port = port.number,
+      .user = port.is_pooler ? model::kPoolerRole : context_.cluster.pgpool.user,
+      .password = port.is_pooler ? pooler_password_ : password_,
+      .is_pooler = port.is_pooler};
   const observe::ProbeWish wish{.expects = port.expects,
                                 .may_commit = may_commit_,
                                 .confirmations = context_.cluster.replication.confirmations};

@@ -61,6 +61,7 @@ class PortWatch {
   Port pooler_;
   Port pgpool_;
   model::Secret password_;
+  model::Secret pooler_password_;
   bool may_commit_ = true;
   std::optional<std::int64_t> pooler_transactions_;
   mutable std::mutex mutex_;

@@ -27,7 +27,7 @@ constexpr const char* kListDatabases = R"(
 constexpr const char* kLookupBody = R"(
   SELECT rolname::text, rolpassword FROM pg_catalog.pg_authid asked, pg_catalog.pg_database here
    WHERE session_user = '{}' AND rolname = $1::name AND datname = current_database()
-     AND rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND rolconnlimit <> 0
+     AND rolpassword IS NOT NULL AND rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND rolconnlimit <> 0
      AND datallowconn AND datconnlimit <> 0 AND has_database_privilege(asked.oid, here.oid, 'CONNECT')
      AND NOT EXISTS (SELECT FROM pg_catalog.pg_authid WHERE (rolsuper OR rolreplication)
                         AND pg_has_role(asked.oid, oid, 'MEMBER'))

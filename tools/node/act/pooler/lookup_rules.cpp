@@ -35,15 +35,21 @@ std::string field_matches(const render::AccessField& field, const char* column) 
   return field.text == "sameuser" ? "here.datname = asked.rolname" : is_member_of("here.datname");
 }
 
+std::string is_left_out(const model::Pooler& pooler) {
+  if (pooler.admits_all) return "false";
+  std::string names = "''";
+  for (const auto& name : pooler.users) names += ", " + ports::sql_literal(name);
+  return "asked.rolname NOT IN (" + names + ")";
+}
+
 }  // namespace
 
 // The rules are copied, because pg_hba.conf may be unreadable while the server goes on without it.
 std::string passes_access_rules(const model::Cluster& cluster) {
   const auto server = render::rules_for_clients(cluster);
-  if (!server) return "true";
+  if (!server) return "NOT (" + is_left_out(cluster.pooler) + ")";
   const unsigned way = cluster.tls.mode == model::TlsMode::off ? render::kInClear : render::kByTls;
-  std::string cases = fmt::format("CASE WHEN asked.rolname = {} THEN true",
-                                  ports::sql_literal(cluster.pgpool.user));
+  std::string cases = "CASE WHEN " + is_left_out(cluster.pooler) + " THEN false";
   for (const auto& rule : render::behind_proxy(cluster, render::access_list(*server)).rules)
     if ((rule.ways & way) != 0)
       cases += fmt::format(" WHEN {} AND {} THEN {}", field_matches(rule.database, "here.datname"),

@@ -272,8 +272,10 @@ model::Result<std::string> keep(const Context& context, const Diverged& diverged
   }
   if (const auto kept = kept_before(place, *files)) return *kept;
   if (auto done = check_room(place, *files); !done) return std::unexpected(done.error());
-  const std::string name = fmt::format("{}-timeline{}", ports::timestamp(context.deadline.clock()),
-                                       diverged.end.timeline.number);
+  // tmpfiles.conf removes only those with this mark.
+  const std::string name =
+      fmt::format("{}{}-timeline{}", ports::timestamp(context.deadline.clock()),
+                  diverged.transactions == 0 ? "-no-commit" : "", diverged.end.timeline.number);
   auto done = copy_all(*files, place / (name + kUnfinished), place / name);
   if (done) return (place / name).string();
   remove_unfinished(context, place);

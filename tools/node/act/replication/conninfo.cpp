@@ -19,9 +19,11 @@ std::string patience_of(const Context& context) {
 
 // Until every server has a certificate, libpq's default applies: encrypted if the server supports
 // it.
-std::string verified(const Context& context) {
-  const std::string file = authorities_file(context);
-  return file.empty() ? "" : " sslmode=verify-full sslrootcert=" + conninfo_value(file);
+std::string verified(const Context& context, const model::Node& server) {
+  const auto target = superuser_at(context, server);
+  if (target.authorities_file.empty()) return "";
+  return fmt::format(" sslmode=verify-{} sslrootcert={}", target.checks_name ? "full" : "ca",
+                     conninfo_value(target.authorities_file));
 }
 
 }  // namespace
@@ -50,7 +52,7 @@ std::string primary_conninfo_of(const Context& context, const model::Node& stand
                      conninfo_value(context.cluster.postgresql.replication_user),
                      conninfo_value(home + "/.pgpass"), conninfo_value(standby.name),
                      patience_of(context)) +
-         verified(context) + (copies_slots ? " dbname=postgres" : "");
+         verified(context, primary) + (copies_slots ? " dbname=postgres" : "");
 }
 
 // The user timeout outlasts the kernel's tcp_retries2 and the keepalives, on both sides. The local
@@ -70,7 +72,7 @@ std::string superuser_conninfo(const Context& context, const model::Node& primar
                      conninfo_value(target.host), target.port, conninfo_value(target.user),
                      conninfo_value(target.database), conninfo_value(target.passfile),
                      patience_of(context)) +
-         verified(context) +
+         verified(context, primary) +
          fmt::format(" application_name={} tcp_user_timeout={}", kRewindName,
                      agent::kLongestBreak.count());
 }

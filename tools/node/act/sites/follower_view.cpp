@@ -18,7 +18,6 @@ model::Cluster with_other_primary(const Context& base, const std::string& primar
   cluster.rejoin = model::Rejoin::clone;
   cluster.postgresql.replication_user = model::kReplicaRole;
   cluster.postgresql.logical_slots = false;
-  if (cluster.other_site.is_foreign) cluster.tls.mode = model::TlsMode::offered;
   return cluster;
 }
 

@@ -49,15 +49,11 @@ std::string history_path(const Context& context, model::Timeline timeline) {
 
 }  // namespace
 
-// Our CA has not signed the certificates of another tool's servers.
 model::SiteServer ask_site_server(const Context& context, const std::string& address,
                                   ports::Duration patience) {
   auto target = superuser_at(context, {.name = address, .address = address});
-  const auto& other = context.cluster.other_site;
-  if (std::ranges::contains(other.addresses, address)) {
+  if (std::ranges::contains(context.cluster.other_site.addresses, address))
     target.spare_user.clear();
-    if (other.is_foreign) target.authorities_file.clear();
-  }
   return ask_at(context, target, context.deadline.within(patience));
 }
 

@@ -4,13 +4,16 @@
 
 #include "decide/refuse.hpp"
 #include "decide/site_lead.hpp"
+#include "model/description.hpp"
 #include "model/json.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/sites/site_record.hpp"
 #include "node/act/sites/site_servers.hpp"
 #include "node/act/sites/site_steps.hpp"
 #include "node/act/troubles.hpp"
+#include "node/observe/sql_values.hpp"
 #include "observe/sites_json.hpp"
+#include "settings/site_access.hpp"
 
 namespace pgmahout::act::sites {
 
@@ -110,10 +113,27 @@ void SiteWatch::as_follower(const model::SiteRecord& record,
       context_.log.warn("{}", to_string(done.error()));
   }
   if (context_.self.witness) return;
+  if (primary != nullptr && !context_.cluster.other_site.is_foreign) compare_access(*primary);
+  note.has_other_access = has_other_access_;
   const auto own = ask_own_site_server(asking_);
   note.is_streaming = primary != nullptr && own.sender == primary->address;
   if (own.reach && primary != nullptr && own.reach->cluster == primary->reach->cluster)
     lag_.follower_is_at(own.replayed);
+}
+
+// It serves reads of the same data, so other rules would be a way around the leading site's.
+void SiteWatch::compare_access(const model::SiteServer& primary) {
+  constexpr ports::Duration kCompareInterval{10000};
+  const auto now = context_.deadline.clock().now();
+  if (now < next_comparison_) return;
+  next_comparison_ = now + kCompareInterval;
+  const auto rows = ports::query(
+      sessions_, superuser_at(context_, {.name = primary.address, .address = primary.address}),
+      {"SELECT pg_read_file($1)", {context_.layout.etc + "/cluster.json"}},
+      context_.deadline.within(kSiteGateTimeout));
+  if (!rows) return;
+  if (const auto theirs = model::from_json(model::parse_json(observe::first_column(*rows).at(0))))
+    has_other_access_ = !settings::have_same_access(context_.cluster, *theirs);
 }
 
 void SiteWatch::as_leader(const model::SiteServer& own,

@@ -24,6 +24,7 @@ class SiteWatch {
  private:
   void as_follower(const model::SiteRecord& record, const std::vector<model::SiteServer>& others,
                    std::int64_t asked, model::SiteNote& note);
+  void compare_access(const model::SiteServer& primary);
   void as_leader(const model::SiteServer& own, const std::vector<model::SiteServer>& others,
                  std::int64_t asked, model::SiteNote& note);
 
@@ -35,6 +36,8 @@ class SiteWatch {
   mutable std::mutex mutex_;
   std::vector<model::SiteServer> others_;
   std::string obstacle_;
+  ports::TimePoint next_comparison_;
+  bool has_other_access_ = false;
 };
 
 /// The watch's last note, with the node's record; none if there is no other site.

@@ -13,6 +13,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "model/json.hpp"
 #include "model/moment.hpp"
 #include "model/parse.hpp"
 #include "node/ports/local/wal_end.hpp"
@@ -424,22 +425,112 @@ std::vector<std::string> PgBackRest::serving(const model::SystemIdentifier& clus
   return argv;
 }
 
+// Each login has its own locks: a node that loses power in the middle of a file would otherwise
+// keep the next primary out.
+std::vector<std::string> PgBackRest::serving_repository(const std::string& directory,
+                                                        const RemoteBackupRequest& question) const {
+  std::vector<std::string> argv{"pgbackrest",
+                                "--no-config",
+                                "--repo1-path=" + directory,
+                                "--remote-type=repo",
+                                "--repo=1",
+                                "--process=" + std::to_string(question.process),
+                                "--log-level-file=off",
+                                "--log-level-console=off",
+                                "--log-level-stderr=error"};
+  if (!question.stanza.empty()) argv.push_back("--stanza=" + question.stanza);
+  if (question.about != "info" && !question.about.starts_with("repo-"))
+    argv.push_back("--pg1-path=" + place_.data_directory);
+  if (question.about == "archive-push" || question.about == "stanza-create") {
+    std::error_code failure;
+    for (const auto& earlier :
+         std::filesystem::directory_iterator(place_.locks + "/logins", failure))
+      std::filesystem::remove(earlier, failure);  // only an empty one goes
+    argv.push_back(fmt::format("--lock-path={}/logins/{}", place_.locks, getpid()));
+  }
+  argv.push_back(question.about + ":remote");
+  return argv;
+}
+
+model::Result<void> PgBackRest::expire(const model::SystemIdentifier& cluster, std::size_t kept,
+                                       const Deadline& deadline) const {
+  Command order{.argv = command(cluster), .is_long = true};
+  append(order.argv, {"--repo1-retention-full-type=count",
+                      fmt::format("--repo1-retention-full={}", kept), "expire"});
+  return model::without_value(run(order, deadline));
+}
+
+model::Result<void> PgBackRest::interrupt(const model::SystemIdentifier& cluster,
+                                          const Deadline& deadline) const {
+  Command order{.argv = command(cluster)};
+  append(order.argv, {"--force", "stop"});
+  const auto stopped = run(order, deadline);
+  const auto allowed = allow(cluster, deadline);
+  return stopped ? allowed : model::without_value(stopped);
+}
+
+model::Result<void> PgBackRest::allow(const model::SystemIdentifier& cluster,
+                                      const Deadline& deadline) const {
+  Command order{.argv = command(cluster)};
+  order.argv.emplace_back("start");
+  return model::without_value(run(order, deadline));
+}
+
+model::Result<std::set<std::string>> PgBackRest::names_below(const std::string& folder,
+                                                             const Deadline& deadline) const {
+  const auto listing = files_in(folder, true, deadline);
+  if (!listing) return std::unexpected(listing.error());
+  std::set<std::string> names;
+  const auto entries = model::parse_json(*listing);
+  for (const auto& [name, entry] : entries.items())
+    if (model::field<std::string>(entry, "type", "") == "file") names.insert(name);
+  return names;
+}
+
+bool PgBackRest::can_read(const std::string& directory, const std::string& stanza,
+                          const Deadline& deadline) const {
+  const auto listing =
+      run({.argv = {"pgbackrest", "--config=" + place_.options, "--stanza=" + stanza,
+                    "--reset-repo1-host", "--repo1-type=posix", "--repo1-path=" + directory,
+                    "--output=json", "info"}},
+          deadline);
+  return listing && parse_backup_info(listing->output);
+}
+
+model::Result<void> PgBackRest::put(const std::string& file, const std::string& name,
+                                    const Deadline& deadline) const {
+  return model::without_value(
+      run({.argv = {"sh", "-c", R"(exec "$@" <"$0")", file, "pgbackrest",
+                    "--config=" + place_.options, "--raw", "repo-put", name},
+           .is_long = true},
+          deadline));
+}
+
 std::optional<RemoteBackupRequest> question_in(std::string_view command) {
-  constexpr std::string_view kProcess = " --process=";
-  constexpr std::array<std::string_view, 2> kAbout{"backup", "check"};
-  const auto at = command.find(kProcess);
-  const auto about = std::ranges::find_if(kAbout, [&](std::string_view word) {
-    return command.ends_with(fmt::format(" {}:remote", word));
-  });
-  if (!command.starts_with("pgbackrest ") || about == kAbout.end() || at == std::string_view::npos)
-    return std::nullopt;
-  int process = 0;
-  const char* begin = command.data() + at + kProcess.size();
-  const auto [next, failure] = std::from_chars(begin, command.data() + command.size(), process);
-  if (failure != std::errc{} || *next != ' ' || process < 0) return std::nullopt;
-  return RemoteBackupRequest{.about = std::string(*about),
-                             .process = process,
-                             .is_second = command.contains("/pgbackrest-second.conf")};
+  constexpr auto kOfServer = std::to_array<std::string_view>({"backup", "check"});
+  constexpr auto kOfRepository =
+      std::to_array<std::string_view>({"archive-get", "archive-push", "check", "info", "repo-get",
+                                       "repo-ls", "repo-put", "restore", "stanza-create"});
+  constexpr std::string_view kRole = ":remote";
+  if (!command.starts_with("pgbackrest ") || !command.ends_with(kRole)) return std::nullopt;
+  const auto digits_after = [&](std::string_view option) {
+    const auto at = command.find(option);
+    const auto rest = at == std::string_view::npos ? "" : command.substr(at + option.size());
+    const auto value = rest.substr(0, rest.find(' '));
+    return std::string(value.find_first_not_of("0123456789") == std::string_view::npos ? value
+                                                                                       : "");
+  };
+  const auto last = command.substr(command.rfind(' ') + 1);
+  const auto process = model::parse_number<int>(digits_after(" --process="));
+  RemoteBackupRequest question{.about = std::string(last.substr(0, last.size() - kRole.size())),
+                               .process = process.value_or(0),
+                               .is_second = command.contains("/pgbackrest-second.conf"),
+                               .is_for_repository = command.contains(" --remote-type=repo ")};
+  if (question.is_for_repository) question.stanza = digits_after(" --stanza=");
+  const bool is_known = question.is_for_repository
+                            ? std::ranges::contains(kOfRepository, question.about)
+                            : std::ranges::contains(kOfServer, question.about);
+  return is_known && process ? std::optional(question) : std::nullopt;
 }
 
 // The size stands before the percentage, and may follow the file's place in a bundle.

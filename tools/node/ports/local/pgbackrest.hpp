@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,11 +27,13 @@ struct PgBackRestSetup {
   std::string backup_database;  ///< where a backup holds its advisory lock; empty: postgres
 };
 
-/// A request of pgBackRest on another node to this node's server.
+/// A request of pgBackRest on another node to this node's server or repository.
 struct RemoteBackupRequest {
   std::string about;       ///< "backup": its files; "check": whether it archives
   int process = 0;         ///< number of the parallel process that asks
   bool is_second = false;  ///< it names the second repository's options, and gets that one's locks
+  bool is_for_repository = false;  ///< `about` is then any command that only reads or adds files
+  std::string stanza;
 
   bool operator==(const RemoteBackupRequest&) const = default;
 };
@@ -78,6 +81,30 @@ class PgBackRest : public Backups {
   /// The command that serves a request of pgBackRest on a standby.
   [[nodiscard]] std::vector<std::string> serving(const model::SystemIdentifier& cluster,
                                                  const RemoteBackupRequest& question) const;
+
+  /// The same for the repository in that directory. The other node encrypts.
+  [[nodiscard]] std::vector<std::string> serving_repository(
+      const std::string& directory, const RemoteBackupRequest& question) const;
+
+  /// Removes all but so many full backups, with what depends on them.
+  [[nodiscard]] model::Result<void> expire(const model::SystemIdentifier& cluster, std::size_t kept,
+                                           const Deadline& deadline) const;
+  /// Ends this host's running backup.
+  [[nodiscard]] model::Result<void> interrupt(const model::SystemIdentifier& cluster,
+                                              const Deadline& deadline) const;
+  /// Allows commands again, should interrupt() have been killed.
+  [[nodiscard]] model::Result<void> allow(const model::SystemIdentifier& cluster,
+                                          const Deadline& deadline) const;
+
+  /// The names of the files below that folder of the repository, relative to it.
+  [[nodiscard]] model::Result<std::set<std::string>> names_below(const std::string& folder,
+                                                                 const Deadline& deadline) const;
+  /// Whether the passphrase opens that stanza of the repository in a directory of this host.
+  [[nodiscard]] bool can_read(const std::string& directory, const std::string& stanza,
+                              const Deadline& deadline) const;
+  /// Copies a file of another repository with the same passphrase, as it is.
+  [[nodiscard]] model::Result<void> put(const std::string& file, const std::string& name,
+                                        const Deadline& deadline) const;
 
  private:
   [[nodiscard]] bool has_same_wal(const model::SystemIdentifier& cluster,

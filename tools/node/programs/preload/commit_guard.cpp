@@ -2,9 +2,6 @@
 // - Only a node's own WAL receiver acknowledges commits.
 // - A cancel does not end a commit's wait for the standbys, which PostgreSQL would call a success.
 // - Once the cluster has promised it, no commit succeeds that no standby has.
-//
-// One build serves every major version that pgmahout offers, so it declares the few names that it
-// uses. tests/commit_guard runs it in each of them.
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -21,14 +18,12 @@
 #include <ctime>
 
 #include "model/commit_guard_names.hpp"
+#include "server_symbols.hpp"
 
 // The names are PostgreSQL's, and the C library alone serves in its processes, which have one
 // thread. An error leaves by longjmp, so nothing here has a destructor.
 // NOLINTBEGIN(readability-identifier-naming,concurrency-mt-unsafe,cppcoreguidelines-*,cert-*,bugprone-reserved-identifier,bugprone-signal-handler)
 extern "C" {
-using Word = void*;
-// Version 13 has one argument less. Passing a word too many does no harm.
-using UtilityHook = void (*)(Word, Word, Word, Word, Word, Word, Word, Word);
 struct WalSenders {
   std::array<void*, 6> queues;
   std::array<volatile std::uint64_t, 3> acknowledged;  // written, flushed, applied
@@ -48,12 +43,6 @@ extern std::uint64_t XactLastCommitEnd;
 extern volatile std::sig_atomic_t InterruptPending;
 extern volatile std::sig_atomic_t ProcDiePending;
 extern volatile std::sig_atomic_t QueryCancelPending;
-extern UtilityHook ProcessUtility_hook;
-void standard_ProcessUtility(Word, Word, Word, Word, Word, Word, Word, Word);
-int CreateCommandTag(Word statement);
-const char* GetCommandTagName(int tag);
-const char* GetConfigOption(const char* name, bool missing_ok, bool restrict_privileged);
-void SetConfigOption(const char* name, const char* value, int context, int source);
 void RegisterXactCallback(void (*callback)(int event, void* argument), void* argument);
 std::uint32_t GetTopTransactionIdIfAny();
 std::uint64_t GetSystemIdentifier();
@@ -67,6 +56,7 @@ int errhint(const char* format, ...);
 namespace {
 
 namespace names = pgmahout::model::commit_guard;
+using pgmahout::preload::setting;
 
 enum Event : std::uint8_t {
   kCommit = 0,
@@ -93,11 +83,6 @@ timer_t patience{};
 bool has_timer = false;
 volatile std::sig_atomic_t is_committing = 0;
 volatile std::sig_atomic_t is_cancelled = 0;
-
-const char* setting(const char* name) {
-  const char* value = GetConfigOption(name, true, false);
-  return value == nullptr ? "" : value;
-}
 
 // strtol would bind to a newer C library than the oldest nodes have.
 template <typename Number = int>
@@ -339,7 +324,7 @@ extern "C" void _PG_init() {
   if (!is_nodes_server()) return;
   setenv("PGOPTIONS", names::kSigningOptions, 1);
   RegisterXactCallback(on_transaction, nullptr);
-  next_utility = ProcessUtility_hook == nullptr ? standard_ProcessUtility : ProcessUtility_hook;
-  ProcessUtility_hook = on_utility;
+  next_utility = pgmahout::preload::take_utility_hook(on_utility);
+  pgmahout::preload::clean_pooled_sessions();
 }
 // NOLINTEND(readability-identifier-naming,concurrency-mt-unsafe,cppcoreguidelines-*,cert-*,bugprone-reserved-identifier,bugprone-signal-handler)

@@ -1,10 +1,10 @@
-#include "controller/decide/known_holes.hpp"
+#include "controller/model/known_holes.hpp"
 
 #include <doctest/doctest.h>
 
 using namespace pgmahout;
-using decide::open_holes;
-using decide::Program;
+using model::open_holes;
+using model::Program;
 
 namespace {
 
@@ -34,8 +34,8 @@ TEST_CASE("a version without a known vulnerability is not reported") {
 }
 
 TEST_CASE("a vulnerability named in the package's changelog counts as fixed") {
-  std::vector<std::string> names(decide::known_holes()[1].names.begin(),
-                                 decide::known_holes()[1].names.end());
+  std::vector<std::string> names(model::known_holes()[1].names.begin(),
+                                 model::known_holes()[1].names.end());
   CHECK(open_holes(Program::pgpool, "4.3.5-1+deb12u2", names).empty());
   names.pop_back();
   const auto left = only(Program::pgpool, "4.3.5-1+deb12u2", names);
@@ -43,16 +43,30 @@ TEST_CASE("a vulnerability named in the package's changelog counts as fixed") {
 }
 
 TEST_CASE("PgBouncer's holes are closed by a changelog, and its crash only by a release") {
-  const std::vector<std::string> names{"CVE-2026-107350", "CVE-2026-19888", "CVE-2026-6668"};
-  CHECK(only(Program::pgbouncer, "1.24.1-1+deb13u2").contains("repaired in 1.26.1;"));
+  std::vector<std::string> names{"CVE-2026-107350", "CVE-2026-145683", "CVE-2026-145678",
+                                 "CVE-2026-145680"};
+  CHECK(only(Program::pgbouncer, "1.24.1-1+deb13u2", names).contains("repaired in 1.26.1;"));
+  names.append_range(
+      std::array{"CVE-2026-6664", "CVE-2026-6668", "CVE-2026-19888", "CVE-2026-107349"});
   CHECK(only(Program::pgbouncer, "1.24.1-1+deb13u3", names) == "0");
   CHECK(only(Program::pgbouncer, "1.18.0-1+deb12u2", names).contains("cancels a query"));
   CHECK(only(Program::pgbouncer, "1.16.1", names) == "0");
-  CHECK(only(Program::pgbouncer, "1.26.1-1") == "0");
+  CHECK(only(Program::pgbouncer, "1.26.2-1") == "0");
+}
+
+TEST_CASE("a hole between PgBouncer's roles needs two of them") {
+  const auto hole = open_holes(Program::pgbouncer, "1.26.1", {}).at(0);
+  REQUIRE(hole.crosses_roles);
+  model::Cluster cluster;
+  cluster.pooler.admits_all = false;
+  cluster.pooler.users = {"shop"};
+  CHECK(exposure_in(cluster, Program::pgbouncer, hole) == model::Exposure::nobody);
+  cluster.pooler.users.emplace_back("reports");
+  CHECK(exposure_in(cluster, Program::pgbouncer, hole) == model::Exposure::clients);
 }
 
 TEST_CASE("a hole is exposed to those who reach its port") {
-  using decide::Exposure;
+  using model::Exposure;
   model::Cluster cluster;
   const auto exposure = [&](Program program, const char* version) {
     return exposure_in(cluster, program, open_holes(program, version, {}).at(0));
@@ -65,7 +79,7 @@ TEST_CASE("a hole is exposed to those who reach its port") {
 }
 
 TEST_CASE("an outdated list of vulnerabilities is reported") {
-  CHECK(decide::age_of_holes(0).empty());
-  CHECK(decide::age_of_holes(20822 + 179).empty());
-  CHECK(decide::age_of_holes(20822 + 200).contains("200 days old"));
+  CHECK(model::age_of_holes(0).empty());
+  CHECK(model::age_of_holes(20827 + 179).empty());
+  CHECK(model::age_of_holes(20827 + 200).contains("200 days old"));
 }

@@ -22,9 +22,9 @@ struct Platform {
   Maturity maturity = Maturity::untested;
   std::string_view postgresql;  ///< of the system's own packages, if they are tested
   std::string_view pgpool;
-  bool has_patroni = false;        ///< of a version that works
-  bool pgpool_has_hole = false;    ///< one of decide::known_holes(), which a client can reach
-  bool pgbouncer_crashes = false;  ///< likewise
+  std::string_view pgbouncer;
+  bool has_patroni = false;      ///< of a version that works
+  bool pgpool_has_hole = false;  ///< a known one, which a client can reach
 };
 
 /// The system of nodes that do not all run the same one.
@@ -47,7 +47,7 @@ struct Combination {
   std::string pgpool;      ///< branch
   bool ipv6 = false;
   bool pgpool_has_hole = false;  ///< as in Platform; pgdg has the newest releases
-  bool pgbouncer_crashes = false;
+  std::string pgbouncer;         ///< branch
 };
 
 /// Completes a wish, whose system and PostgreSQL may be empty. The result is a tested combination

@@ -1,4 +1,4 @@
-#include "controller/decide/known_holes.hpp"
+#include "controller/model/known_holes.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,15 +7,13 @@
 #include <array>
 #include <utility>
 
-namespace pgmahout::decide {
+namespace pgmahout::model {
 
 namespace {
 
-using model::Version;
-
 // When the table was last compared with its sources, and the same as days since 1970.
-constexpr std::string_view kCompared = "2027-01-04";
-constexpr std::int64_t kComparedDay = 20822;
+constexpr std::string_view kCompared = "2027-01-09";
+constexpr std::int64_t kComparedDay = 20827;
 constexpr std::int64_t kOldAfterDays = 180;
 
 // https://jvn.jp/en/jp/JVN22475874/ and https://pgpool.net/news/2026-09-29/
@@ -31,11 +29,14 @@ constexpr std::array<std::string_view, 1> kPostgresqlNames{"CVE-2026-6460"};
 constexpr std::array<Version, 5> kPostgresqlRepaired{
     {{14, 25}, {15, 20}, {16, 16}, {17, 12}, {18, 7}}};
 
-// https://www.pgbouncer.org/changelog.html, for 1.26.0 and 1.26.1. The crash of 1.18 has no CVE, so
-// no changelog closes it.
-constexpr std::array<std::string_view, 3> kPgbouncerNames{"CVE-2026-6668", "CVE-2026-19888",
-                                                          "CVE-2026-107350"};
+// https://www.pgbouncer.org/changelog.html, from 1.25.2 to 1.26.2: those that our configuration
+// meets. The crash of 1.18 has no CVE, so no changelog closes it.
+constexpr std::array<std::string_view, 4> kPgbouncerNames{"CVE-2026-6664", "CVE-2026-6668",
+                                                          "CVE-2026-19888", "CVE-2026-107349"};
 constexpr std::array<Version, 1> kPgbouncerRepaired{{{1, 26, 1}}};
+constexpr std::array<std::string_view, 2> kOtherRoleNames{"CVE-2026-107350", "CVE-2026-145683"};
+constexpr std::array<Version, 1> kOtherRoleRepaired{{{1, 26, 2}}};
+constexpr std::array<std::string_view, 2> kNoPasswordNames{"CVE-2026-145678", "CVE-2026-145680"};
 constexpr std::array<std::string_view, 1> kCancelNames{"no CVE"};
 constexpr std::array<Version, 1> kCancelRepaired{{{1, 21, 0}}};
 
@@ -48,8 +49,11 @@ constexpr std::array<Version, 1> kHaproxyRepaired{{{3, 2, 20}}};
 constexpr std::array<std::string_view, 1> kEtcdNames{"CVE-2026-73500"};
 constexpr std::array<Version, 3> kEtcdRepaired{{{3, 5, 33}, {3, 6, 14}, {3, 7, 1}}};
 
+// https://pgbackrest.org/news.html, "Weak Encryption Subkeys and Salts".
+constexpr std::array<Version, 1> kPgbackrestRepaired{{{2, 59, 3}}};
+
 // Patroni's release notes name no hole of a release that we accept.
-constexpr std::array<KnownHole, 6> kKnownHoles{{
+constexpr std::array<KnownHole, 9> kKnownHoles{{
     {.program = Program::postgresql,
      .published = "2026-11-12",
      .names = kPostgresqlNames,
@@ -61,14 +65,34 @@ constexpr std::array<KnownHole, 6> kKnownHoles{{
      .names = kPgpoolNames,
      .harm = "a logged-in user can run programs as Pgpool-II's user, and anybody at the watchdog's "
              "port can end the watchdog or make another node the leader",
-     .limit = "until then pgmahout_pgpool_networks: none keeps clients off it, and the closed "
-              "internal ports keep all but the nodes from the watchdog",
-     .repaired = kPgpoolRepaired},
+     .limit = "until then it admits only the nodes, unless pgmahout_pgpool_networks names more",
+     .repaired = kPgpoolRepaired,
+     .crosses_roles = true},
+    {.program = Program::pgbouncer,
+     .published = "2026-12-15",
+     .names = kOtherRoleNames,
+     .harm = "a client with one login can run statements as another role that uses it",
+     .limit = "until then it admits only the roles of pgmahout_pgbouncer_users",
+     .repaired = kOtherRoleRepaired,
+     .crosses_roles = true},
+    {.program = Program::pgbouncer,
+     .published = "2026-12-15",
+     .names = kNoPasswordNames,
+     .harm = "anybody can log in as a role without a password",
+     .limit = "its lookup knows no such role",
+     .repaired = kOtherRoleRepaired,
+     .exposure = Exposure::nobody},
+    {.program = Program::pgbackrest,
+     .published = "2026-10-04",
+     .names = kCancelNames,
+     .harm = "where the kernel gives no random numbers, it makes weak keys and says nothing",
+     .limit = "our units leave getrandom() open",
+     .repaired = kPgbackrestRepaired,
+     .exposure = Exposure::nobody},
     {.program = Program::pgbouncer,
      .published = "2026-10-14",
      .names = kPgbouncerNames,
-     .harm = "a client without a password can end or hang it, and one with the password of its "
-             "lookup can log in as any role",
+     .harm = "a client without a password can end or hang it",
      .limit = "until then keep pgmahout_client_networks narrow",
      .repaired = kPgbouncerRepaired},
     {.program = Program::pgbouncer,
@@ -95,32 +119,16 @@ constexpr std::array<KnownHole, 6> kKnownHoles{{
 }};
 
 std::string_view program_name(Program program) {
-  constexpr std::array kProgramNames{"PostgreSQL", "Pgpool-II", "PgBouncer",
-                                     "HAProxy",    "Patroni",   "etcd"};
+  constexpr std::array kProgramNames{"PostgreSQL", "Pgpool-II", "PgBouncer", "HAProxy",
+                                     "Patroni",    "etcd",      "pgBackRest"};
   return kProgramNames.at(std::to_underlying(program));
 }
 
-// "15.20-0+deb12u1", "1:4.3.5", "18.6 (Debian 18.6-1)": the numbers in front, without the epoch.
-Version leading_version(std::string_view text) {
-  if (const auto colon = text.find(':'); colon < text.find('.')) text.remove_prefix(colon + 1);
-  std::array<int, 3> numbers{};
-  std::size_t part = 0;
-  for (const char letter : text) {
-    if (letter == '.' && part + 1 < numbers.size())
-      ++part;
-    else if (letter >= '0' && letter <= '9' && numbers.at(part) < 100000)
-      numbers.at(part) = numbers.at(part) * 10 + (letter - '0');
-    else
-      break;
-  }
-  return {numbers[0], numbers[1], numbers[2]};
-}
-
-// A release series is one number for PostgreSQL and PgBouncer, and two for the others.
+// A release series is one number for PostgreSQL, PgBouncer and pgBackRest, and two for the others.
 bool same_series(Program program, const Version& one, const Version& other) {
   return one.major_number == other.major_number &&
          (program == Program::postgresql || program == Program::pgbouncer ||
-          one.minor_number == other.minor_number);
+          program == Program::pgbackrest || one.minor_number == other.minor_number);
 }
 
 std::string where_repaired(const KnownHole& hole, const Version& version) {
@@ -139,6 +147,21 @@ bool is_open(const KnownHole& hole, const Version& version) {
 
 }  // namespace
 
+Version leading_version(std::string_view text) {
+  if (const auto colon = text.find(':'); colon < text.find('.')) text.remove_prefix(colon + 1);
+  std::array<int, 3> numbers{};
+  std::size_t part = 0;
+  for (const char letter : text) {
+    if (letter == '.' && part + 1 < numbers.size())
+      ++part;
+    else if (letter >= '0' && letter <= '9' && numbers.at(part) < 100000)
+      numbers.at(part) = numbers.at(part) * 10 + (letter - '0');
+    else
+      break;
+  }
+  return {numbers[0], numbers[1], numbers[2]};
+}
+
 std::span<const KnownHole> known_holes() { return kKnownHoles; }
 
 std::vector<OpenHole> open_holes(Program program, std::string_view text,
@@ -155,12 +178,16 @@ std::vector<OpenHole> open_holes(Program program, std::string_view text,
     open.push_back({fmt::format("{} {}: {} ({}, published {}); {}; {}", program_name(program),
                                 text.substr(0, text.find(' ')), hole.harm, fmt::join(names, ", "),
                                 hole.published, where_repaired(hole, version), hole.limit),
-                    hole.exposure});
+                    hole.exposure, hole.crosses_roles});
   }
   return open;
 }
 
-Exposure exposure_in(const model::Cluster& cluster, Program program, const OpenHole& hole) {
+Exposure exposure_in(const Cluster& cluster, Program program, const OpenHole& hole) {
+  const auto& pooler = cluster.pooler;
+  if (program == Program::pgbouncer && hole.crosses_roles && !pooler.admits_all &&
+      pooler.users.size() < 2)
+    return Exposure::nobody;
   return program == Program::pgpool && cluster.pgpool.is_for_nodes_only ? Exposure::nodes
                                                                         : hole.exposure;
 }
@@ -173,4 +200,4 @@ std::string age_of_holes(std::int64_t today) {
       days);
 }
 
-}  // namespace pgmahout::decide
+}  // namespace pgmahout::model

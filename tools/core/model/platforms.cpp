@@ -1,4 +1,4 @@
-#include "controller/model/platforms.hpp"
+#include "model/platforms.hpp"
 
 #include <fmt/format.h>
 
@@ -14,9 +14,9 @@ namespace {
 
 // tests/docs compares the tested ones with the records of the suites.
 constexpr auto kPlatforms = std::to_array<Platform>({
-    {"debian12", "Debian 12", Maturity::tested, "15", "4.3", false, true, true},
-    {"debian13", "Debian 13", Maturity::tested, "17", "4.6", true, true},
-    {"debian14", "Debian testing", Maturity::tested, "18", "4.7", true},
+    {"debian12", "Debian 12", Maturity::tested, "15", "4.3", "1.18", false, true},
+    {"debian13", "Debian 13", Maturity::tested, "17", "4.6", "1.24", true, true},
+    {"debian14", "Debian testing", Maturity::tested, "18", "4.7", "1.26", true},
     {"ubuntu22", "Ubuntu 22.04"},
     {"ubuntu24", "Ubuntu 24.04"},
     {"ubuntu26", "Ubuntu 26.04"},
@@ -28,6 +28,7 @@ constexpr auto kPlatforms = std::to_array<Platform>({
 constexpr std::array<std::string_view, 2> kLikelySystems{"debian13", "debian12"};
 constexpr std::string_view kPostgresqlOfPgdg = "17";
 constexpr std::string_view kPgpoolOfPgdg = "4.7";
+constexpr std::string_view kPgbouncerOfPgdg = "1.26";
 constexpr std::string_view kPgpoolWithIpv6 = "4.7";
 
 bool is_enterprise_linux(const std::string& os_id) {
@@ -70,12 +71,13 @@ Combination choose_combination(Combination wish) {
     wish.postgresql = platform->postgresql;
     wish.pgpool = platform->pgpool;
     wish.pgpool_has_hole = platform->pgpool_has_hole && uses_pgpool(wish);
-    wish.pgbouncer_crashes = platform->pgbouncer_crashes;
+    wish.pgbouncer = platform->pgbouncer;
     return wish;
   }
   wish.repository = Repository::pgdg;
   if (wish.postgresql.empty()) wish.postgresql = kPostgresqlOfPgdg;
   wish.pgpool = kPgpoolOfPgdg;
+  wish.pgbouncer = kPgbouncerOfPgdg;
   return wish;
 }
 

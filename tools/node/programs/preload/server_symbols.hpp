@@ -1,0 +1,37 @@
+#pragma once
+
+// One build of the library serves every major version that pgmahout offers, so it declares the few
+// names of PostgreSQL that it uses. tests/commit_guard runs it in each of them.
+// NOLINTBEGIN(readability-identifier-naming,cppcoreguidelines-*)
+extern "C" {
+using Word = void*;
+// Version 13 has one argument less. Passing a word too many does no harm.
+using UtilityHook = void (*)(Word, Word, Word, Word, Word, Word, Word, Word);
+extern UtilityHook ProcessUtility_hook;
+void standard_ProcessUtility(Word, Word, Word, Word, Word, Word, Word, Word);
+int CreateCommandTag(Word statement);
+const char* GetCommandTagName(int tag);
+const char* GetConfigOption(const char* name, bool missing_ok, bool restrict_privileged);
+void SetConfigOption(const char* name, const char* value, int context, int source);
+}
+// NOLINTEND(readability-identifier-naming,cppcoreguidelines-*)
+
+#pragma GCC visibility push(hidden)
+namespace pgmahout::preload {
+
+inline const char* setting(const char* name) {
+  const char* value = GetConfigOption(name, true, false);
+  return value == nullptr ? "" : value;
+}
+
+/// Returns the hook that must be called in its place.
+inline UtilityHook take_utility_hook(UtilityHook ours) {
+  const auto next = ProcessUtility_hook == nullptr ? standard_ProcessUtility : ProcessUtility_hook;
+  ProcessUtility_hook = ours;
+  return next;
+}
+
+void clean_pooled_sessions();
+
+}  // namespace pgmahout::preload
+#pragma GCC visibility pop
