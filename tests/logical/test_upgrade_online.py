@@ -140,7 +140,10 @@ def test_a_change_that_passes_the_ban_refuses_the_switch(cluster):
 
     past_the_ban("CREATE TABLE hotfix (id int PRIMARY KEY)")
     assert f"only PostgreSQL {OLD} has the column public.hotfix.id" in words_of(upgrade(cluster, "switch", "--yes", code=REFUSED))
-    past_the_ban("DROP TABLE hotfix")
+    past_the_ban("DROP TABLE hotfix; ALTER INDEX pgbench_tellers_pkey SET (fillfactor = 70)")
+    assert "a change of the index public.pgbench_tellers_pkey" in words_of(upgrade(cluster, "switch", "--yes", code=REFUSED))
+    past_the_ban("ALTER INDEX pgbench_tellers_pkey RESET (fillfactor)")
+    cluster.psql(cluster.primary(), "bench", "COMMENT ON ROLE former IS 'has left'")
     cluster.psql(cluster.primary(), "bench", "REASSIGN OWNED BY former TO admin")
     assert "the table public.owned of admin" in words_of(upgrade(cluster, "switch", "--yes", code=REFUSED))
     cluster.psql(cluster.primary(), "bench", "REASSIGN OWNED BY admin TO former")
@@ -184,6 +187,10 @@ def test_a_switch_that_is_late_leaves_the_old_version_serving(cluster, tmp_path)
 
 def test_the_switch(cluster, tmp_path):
     switched(cluster, tmp_path, "switch", 1)
+
+
+def test_a_late_comment_on_a_role_has_come_along(cluster):
+    assert cluster.sql(cluster.primary(), "SELECT shobj_description('former'::regrole, 'pg_authid')") == "has left"
 
 
 def test_the_way_back_loses_nothing(cluster, tmp_path):

@@ -20,6 +20,7 @@ from upgrades import FAILED, NEW, OLD, upgrade, words_of
 # PostgreSQL's own test of pg_upgrade mends these too.
 WITH_OLD_LIBRARIES = """SELECT format('DROP FUNCTION IF EXISTS %s CASCADE', oid::regprocedure) FROM pg_proc WHERE probin LIKE '/%' \\gexec"""
 TO_18 = """CREATE TABLE lowered (id int PRIMARY KEY, t text); CREATE INDEX by_unicode ON lowered (lower(t COLLATE pg_c_utf8));
+INSERT INTO lowered SELECT n, chr(42955) FROM generate_series(1, 9) AS n; -- a letter that is new in 18
 CREATE TABLE doubled (a int PRIMARY KEY, b int GENERATED ALWAYS AS (2 * a) STORED); ALTER TABLE doubled REPLICA IDENTITY FULL;"""
 # One row of each table. Many refuse that, by design of their tests.
 CHANGE_ALL = """SET session_replication_role = replica; DO $$ DECLARE statement text; BEGIN
@@ -60,6 +61,9 @@ def forget_versions_of_columns(cluster):
 def expect_same(cluster, before, version):
     is_healthy(cluster)
     assert {cluster.sql(host, "SHOW server_version_num")[:2] for host in cluster.servers} == {version}
+    if version == "18":
+        for host in cluster.servers:
+            assert int(cluster.psql(host, NAME, "SET enable_seqscan = off; SELECT count(*) FROM lowered WHERE lower(t COLLATE pg_c_utf8) = chr(612)"))
     after = regression.state(cluster)
     assert len(before) > 3000 and (sorted(before - after), sorted(after - before)) == ([], [])
 

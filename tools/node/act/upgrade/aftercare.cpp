@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "ports/files.hpp"
+
 namespace pgmahout::act::upgrade {
 
 namespace {
@@ -59,6 +61,34 @@ Notes analyze(const Context& context, bool roughly) {
 }
 
 }  // namespace
+
+// Another database's index with the same oid is rebuilt too, which does no harm.
+Notes rebuild_suspect_indexes(const Context& context) {
+  const std::string file = context.cluster.postgresql.data_directory + kSuspectRelations;
+  const auto oids = ports::read_file(file);
+  Notes notes;
+  if (!oids) return notes;
+  in_each_database_anyway(
+      context, notes, [&](const std::string& database, ports::SqlSession& session) {
+        const auto indexes =
+            ask_column(context, session,
+                       {"SELECT oid::regclass::text FROM pg_class WHERE relkind = 'i'"
+                        " AND oid::text = ANY (string_to_array($1, ' '))",
+                        {*oids}});
+        for (const auto& index : indexes.value_or(std::vector<std::string>{})) {
+          context.deadline.note_progress("rebuilding the index " + index);
+          if (const auto done =
+                  execute(context, session,
+                          {.text = "SET search_path = pg_catalog, public; REINDEX INDEX " + index});
+              !done)
+            notes.push_back(fmt::format("{}: REINDEX INDEX {} fails, and is left to you: {}",
+                                        database, index, done.error().what));
+        }
+        return model::without_value(indexes);
+      });
+  std::ignore = ports::remove_tree(file);
+  return first_few(notes);
+}
 
 Notes gather_statistics(const Context& context) {
   std::ignore = analyze(context, true);

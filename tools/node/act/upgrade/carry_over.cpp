@@ -79,6 +79,15 @@ constexpr const char* kRoleFacts = R"(
                 ELSE format('%s SET %I = %L', prefix, name, value) END,
            format('%s RESET %I', prefix, name) FROM settings
     UNION ALL
+    SELECT 5, format('the comment on %I', rolname), format('COMMENT ON ROLE %I IS %L', rolname, description),
+           format('COMMENT ON ROLE %I IS NULL', rolname)
+      FROM roles r JOIN pg_shdescription ON (objoid, classoid) = (r.oid, 'pg_authid'::regclass)
+    UNION ALL
+    SELECT 5, format('the label of %I on %I', provider, rolname),
+           format('SECURITY LABEL FOR %I ON ROLE %I IS %L', provider, rolname, label),
+           format('SECURITY LABEL FOR %I ON ROLE %I IS NULL', provider, rolname)
+      FROM roles r JOIN pg_shseclabel ON (objoid, classoid) = (r.oid, 'pg_authid'::regclass)
+    UNION ALL
     SELECT 6, format('the owner and limit of %I', datname),
            format('ALTER DATABASE %1$I OWNER TO %s; ALTER DATABASE %1$I CONNECTION LIMIT %3$s', datname,
                   datdba::regrole, datconnlimit), NULL FROM databases

@@ -24,17 +24,45 @@ constexpr const char* kCatalogMark = R"(
     UNION ALL SELECT xmin FROM pg_proc UNION ALL SELECT xmin FROM pg_type UNION ALL SELECT xmin FROM pg_enum
     UNION ALL SELECT xmin FROM pg_constraint UNION ALL SELECT xmin FROM pg_trigger UNION ALL SELECT xmin FROM pg_rewrite
     UNION ALL SELECT xmin FROM pg_policy UNION ALL SELECT xmin FROM pg_inherits UNION ALL SELECT xmin FROM pg_default_acl
-    UNION ALL SELECT xmin FROM pg_extension UNION ALL SELECT xmin FROM pg_publication_rel) AS catalogs (xmin))";
+    UNION ALL SELECT xmin FROM pg_extension UNION ALL SELECT xmin FROM pg_publication_rel UNION ALL SELECT xmin FROM pg_attrdef) AS catalogs (xmin))";
 
-// Versions quote names and print expressions differently, so names are bare and expressions left
-// out. So are the privilege MAINTAIN, multiranges and the constraints NOT NULL, which older
-// versions lack, and invalid indexes, which pg_upgrade drops.
-constexpr const char* kCatalog = R"(
+// Versions quote names and print expressions differently, so names are bare. pg_upgrade drops
+// invalid indexes.
+constexpr const char* kExpressions = R"(
   WITH spaces AS (
     SELECT * FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$|pgmahout_(upgrade|backup|drill)$)'),
   relations AS (
     SELECT c.*, nspname || '.' || relname AS name FROM pg_class c JOIN spaces n ON n.oid = relnamespace
      WHERE relkind <> 'i' OR (SELECT indisvalid AND indisready FROM pg_index WHERE indexrelid = c.oid)),
+  definitions (what, text) AS (
+    SELECT format('the policy %s on %s', polname, name),
+           concat_ws(' / ', polpermissive, polroles::regrole[], pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid))
+      FROM pg_policy JOIN relations r ON r.oid = polrelid
+    UNION ALL
+    SELECT format('the constraint %s on %s', conname, name), pg_get_constraintdef(c.oid)
+      FROM pg_constraint c JOIN relations r ON r.oid = conrelid WHERE contype <> 'n'
+    UNION ALL
+    SELECT format('the default of %s.%s', name, attname), pg_get_expr(adbin, adrelid)
+      FROM pg_attrdef JOIN relations r ON r.oid = adrelid JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum)
+    UNION ALL
+    SELECT 'the view or a rule of ' || name, concat(pg_get_ruledef(w.oid), ARRAY(SELECT unnest(reloptions) WHERE relkind = 'v'))
+      FROM pg_rewrite w JOIN relations r ON r.oid = ev_class
+    UNION ALL
+    SELECT format('the trigger %s on %s', tgname, name), pg_get_triggerdef(t.oid)
+      FROM pg_trigger t JOIN relations r ON r.oid = tgrelid WHERE NOT tgisinternal
+    UNION ALL
+    SELECT 'the index ' || name, pg_get_indexdef(oid) FROM relations WHERE relkind IN ('i', 'I')),
+  expressions (what, digest) AS (
+    SELECT what, md5(string_agg(text, '' ORDER BY text COLLATE "C")) FROM definitions GROUP BY what))";
+
+// In a comment, because that is not replicated.
+constexpr const char* kNoteExpressions = R"(
+  SELECT format('COMMENT ON SCHEMA pgmahout_upgrade IS %L', jsonb_object_agg(what, digest)) FROM expressions)";
+
+// It follows kExpressions, and compares each with what the same version has noted. The privilege
+// MAINTAIN, multiranges and the constraints NOT NULL are left out, because older versions lack
+// them.
+constexpr const char* kCatalog = R"(,
   replicated (oid) AS (
     SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid
      WHERE $1::bool AND pubname = 'pgmahout_upgrade'
@@ -79,6 +107,10 @@ constexpr const char* kCatalog = R"(
                    FROM aclexplode(nullif(rights, '{}')) WHERE privilege_type <> 'MAINTAIN' AND grantee IS DISTINCT FROM owner))
     FROM objects
   UNION ALL
+  SELECT 'a change of ' || what
+    FROM expressions JOIN jsonb_each_text(obj_description(to_regnamespace('pgmahout_upgrade'), 'pg_namespace')::jsonb) ON key = what
+   WHERE value <> digest
+  UNION ALL
   SELECT 'the index ' || name FROM relations WHERE relkind IN ('i', 'I')
   UNION ALL
   SELECT format('the constraint %s on %s', conname, name) FROM pg_constraint JOIN relations r ON r.oid = conrelid
@@ -114,12 +146,17 @@ void add_only_in(std::vector<std::string>& told, const Context& version, const C
 // `publishes` says on which side of the replication it is.
 model::Result<Catalog> read_catalog(const Context& context, ports::SqlSession& session,
                                     bool publishes) {
-  auto catalog = ask_column(context, session, {kCatalog, {publishes ? "t" : "f"}});
+  auto catalog =
+      ask_column(context, session, {std::string(kExpressions) + kCatalog, {publishes ? "t" : "f"}});
   if (catalog) std::ranges::sort(*catalog);
   return catalog;
 }
 
 }  // namespace
+
+Done note_expressions(const Context& context, ports::SqlSession& session) {
+  return run_found(context, session, {.text = std::string(kExpressions) + kNoteExpressions});
+}
 
 model::Result<std::string> catalog_mark(const Context& context, ports::SqlSession& session) {
   const auto mark = ask_column(context, session, {.text = kCatalogMark});

@@ -18,4 +18,8 @@ namespace pgmahout::act::upgrade {
 [[nodiscard]] model::Result<std::string> catalog_mark(const Context& context,
                                                       ports::SqlSession& session);
 
+/// Notes the texts of this database's views, policies, defaults and the like. compare_catalogs()
+/// then tells one that has changed in one version only.
+[[nodiscard]] Done note_expressions(const Context& context, ports::SqlSession& session);
+
 }  // namespace pgmahout::act::upgrade

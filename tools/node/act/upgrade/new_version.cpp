@@ -9,6 +9,7 @@
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/standby_files.hpp"
 #include "node/act/upgrade/aftercare.hpp"
+#include "node/act/upgrade/catalogs.hpp"
 #include "node/act/upgrade/linking.hpp"
 #include "node/act/upgrade/mirror.hpp"
 #include "node/act/upgrade/obstacles.hpp"
@@ -149,6 +150,11 @@ Done convert_copy(const Context& context, const BothVersions& both, AgentCrew& c
       record, on_step);
   if (done) done = remove_data(context, copy, record.from);
   if (done) done = start_new_primary(context, next);
+  if (done) tell_notes(on_step, rebuild_suspect_indexes(next));
+  if (done)
+    done = in_each_database(next, [&](const std::string&, ports::SqlSession& session) {
+      return note_expressions(next, session);
+    });
   if (done) done = subscribe(next, context, *end);
   if (done) done = check_slots_last(context);
   if (!done) return done;
@@ -176,6 +182,7 @@ Done seal_copies(const Context& old, AgentCrew& crew, const Beginnings& beginnin
 Done prepare_mirror(const Context& context, const Record& record) {
   return in_each_database(context, [&](const std::string&, ports::SqlSession& session) {
     auto done = refuse_ddl(context, session, record);
+    if (done) done = note_expressions(context, session);
     if (done) done = check_identities(context, session, record);
     return done ? publish(context, session) : done;
   });
@@ -236,9 +243,10 @@ Done build_offline(const Context& context, AgentCrew& crew, const Beginnings& be
   if (done && record.links) done = list_links(source, record.data_directory);
   if (done) done = start_new_primary(old, next);
   if (done) done = make_standbys(next, crew, on_step);
-  if (!done || !record.links) return done;
-  done = make_links(source, record.data_directory);
-  return done ? crew.on_peers("follow", next.deadline) : done;
+  if (done && record.links) done = make_links(source, record.data_directory);
+  if (done && record.links) done = crew.on_peers("follow", next.deadline);
+  if (done) tell_notes(on_step, rebuild_suspect_indexes(next));
+  return done;
 }
 
 }  // namespace pgmahout::act::upgrade

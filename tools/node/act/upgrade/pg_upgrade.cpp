@@ -6,6 +6,7 @@
 #include <sstream>
 #include <thread>
 
+#include "node/act/upgrade/aftercare.hpp"
 #include "node/act/upgrade/each_database.hpp"
 #include "node/act/upgrade/server_beside.hpp"
 #include "ports/files.hpp"
@@ -76,6 +77,22 @@ std::string reason_of(const Conversion& conversion, const ports::ShellResult& re
       add_line(reason, line);
   add_reports(conversion, true, reason);
   return reason;
+}
+
+// Its lists name a relation as "(oid=16403) public.by_name", and oids outlast the upgrade.
+Done note_suspect_relations(const Conversion& conversion) {
+  constexpr std::string_view kBeforeOid = "(oid=";
+  std::string oids;
+  std::error_code failure;
+  for (const auto& entry :
+       fs::recursive_directory_iterator(conversion.new_data + "/pg_upgrade_output.d", failure)) {
+    if (entry.path().extension() != ".txt") continue;
+    std::istringstream words(ports::read_file(entry.path()).value_or(""));
+    for (std::string word; words >> word;)
+      if (word.starts_with(kBeforeOid) && word.ends_with(')'))
+        oids += word.substr(kBeforeOid.size(), word.size() - kBeforeOid.size() - 1) + " ";
+  }
+  return oids.empty() ? Done{} : ports::write_file(conversion.new_data + kSuspectRelations, oids);
 }
 
 // The text of a warning follows its check, up to the next one.
@@ -178,8 +195,9 @@ model::Result<Notes> run_pg_upgrade(const Conversion& conversion) {
   const auto result = next.shell.run({.node = next.self.name}, *command, next.deadline);
   if (result && result->exit_status == 0) {
     auto warnings = warnings_of(conversion, *result);
+    auto done = note_suspect_relations(conversion);
     // The dumps there may hold secrets.
-    auto done = ports::remove_tree(conversion.new_data + "/pg_upgrade_output.d");
+    if (done) done = ports::remove_tree(conversion.new_data + "/pg_upgrade_output.d");
     if (done) done = ports::remove_tree(work_directory(conversion));
     if (!done) return std::unexpected(done.error());
     return warnings;

@@ -29,7 +29,8 @@ constexpr const char* kEntriesOfData =
     " patroni.conf.backup patroni.dynamic.json pg_commit_ts pg_dynshmem pg_hba.conf"
     " pg_hba.conf.backup pg_ident.conf pg_ident.conf.backup pg_logical pg_multixact pg_notify"
     " pg_replslot pg_serial pg_snapshots pg_stat pg_stat_tmp pg_subtrans pg_tblspc pg_twophase"
-    " pg_wal pg_xact pgpool_remote_start pgsql_tmp.pgmahout postgresql.auto.conf postgresql.conf"
+    " pg_wal pg_xact pgmahout_suspect_relations pgpool_remote_start pgsql_tmp.pgmahout "
+    "postgresql.auto.conf postgresql.conf"
     " postmaster.opts postmaster.pid recovery.signal recovery_1st_stage standby.signal"
     " tablespace_map tablespace_map.old";
 
@@ -42,6 +43,22 @@ Done remove_entries_of_data(const std::filesystem::path& directory) {
   if (!std::filesystem::is_symlink(directory, not_empty))
     std::filesystem::remove(directory, not_empty);
   return {};
+}
+
+// The user may have edited them.
+Done keep_edited_files(const Context& beside) {
+  const std::filesystem::path data = beside.cluster.postgresql.data_directory;
+  const std::filesystem::path place =
+      fmt::format("{}/configuration-{}", beside.layout.state, major_of(beside));
+  std::error_code failure;
+  auto done = ports::make_directories(place);
+  for (const char* name : {"postgresql.conf", "pg_hba.conf", "pg_hba.conf.backup", "pg_ident.conf",
+                           "pg_ident.conf.backup"})
+    if (done && std::filesystem::exists(data / name, failure)) {
+      done = ports::remove_tree(place / name);
+      if (done) done = ports::copy_file(data / name, place / name);
+    }
+  return done;
 }
 
 // The rest of PostgreSQL's message may quote the value, and that may be a secret.
@@ -251,7 +268,8 @@ Done remove_data(const Context& context, const std::string& directory, int major
 // The archive may hold files of the user's.
 Done remove_version(const Context& beside, OtherFiles others) {
   const auto& postgresql = beside.cluster.postgresql;
-  auto done = remove_data(beside, postgresql.data_directory, major_of(beside), others);
+  auto done = others == OtherFiles::stay ? keep_edited_files(beside) : Done{};
+  if (done) done = remove_data(beside, postgresql.data_directory, major_of(beside), others);
   for (const char* suffix : {"-new", "-old", "-restored"})
     if (done)
       done =
