@@ -31,7 +31,7 @@ VARIABLES = {
     "pgmahout_network": "10.0.0.0/24", "pgmahout_vip": "10.0.0.180", "pgmahout_postgresql_version": POSTGRESQL,
     "pgmahout_postgresql_data_directory": DATA, "pgmahout_postgresql_archive_directory": "/var/lib/postgresql/archive",
     "pgmahout_haproxy": True, "pgmahout_pgbouncer": True, "pgmahout_pgpool_version": PGPOOL,
-    "pgmahout_synchronous": "off", "pgmahout_durability": "preferred", "pgmahout_num_init_children": 4,
+    "pgmahout_synchronous": "off", "pgmahout_durability": "preferred", "pgmahout_num_init_children": 8,
     "pgmahout_failover_profile": "fast", "pgmahout_tls": "offered", "pgmahout_pgpool_networks": "", "pgmahout_backup_target": "none",
     "pgmahout_monitoring": "off", "pgmahout_pgbouncer_users": ", ".join(ROLES),
     "pgmahout_postgresql_settings": {"fsync": "off"},

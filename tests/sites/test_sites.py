@@ -110,15 +110,15 @@ def test_a_follower_stays_whole_while_the_others_rewind(cluster):
     old = north.primary()
     cluster.lab("partition", old, "--from", *north.others(old))
     north.psql(old, "ledger", "SET synchronous_commit = local; CREATE TABLE further ()")
-    assert wait_for(lambda: all(south.psql(host, "ledger", "SELECT to_regclass('further')") for host in south.names), HANGS, 0.1)
+    assert wait_for(lambda: all(south.psql(host, "ledger", "SELECT to_regclass('further')") for host in south.servers), HANGS, 0.1)
     cluster.lab("kill", old)
     seen = set()
 
     def have_rewound():
-        rewinding = cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/follower_fence.json"), south.names)
+        rewinding = cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/follower_fence.json"), south.servers)
         assert not all(rewinding)
-        seen.update(host for host, found in zip(south.names, rewinding) if found)
-        return len(seen) == len(south.names)
+        seen.update(host for host, found in zip(south.servers, rewinding) if found)
+        return len(seen) == len(south.servers)
     assert wait_for(have_rewound, HANGS, 0.05)
     cluster.lab("heal")
     cluster.lab("boot", old)
@@ -160,7 +160,7 @@ def test_a_forced_promotion_during_a_partition(cluster):
     for number in range(3):
         leader.psql(leader.primary(), "ledger", f"INSERT INTO ledger (run, id) VALUES ('cut off', {number})")
     # As a copy leaves them whose primary is lost.
-    for host in follower.names:
+    for host in follower.servers:
         cluster.on(host, "runuser", "-u", "postgres", "--", "sh", "-c", "echo {} >/var/lib/pgmahout/follower_fence.json")
     refused = once_allowed(follower, "site", "promote", "--yes")
     assert refused.code == REFUSED and "--allow-data-loss" in refused.said, refused.said
@@ -184,7 +184,8 @@ def test_a_forced_promotion_during_a_partition(cluster):
     for host, commits, place in losses:
         assert int(commits) >= 3 and cluster.on(host, "ls", place)
     follows(leader, follower)
-    assert set(cluster.everywhere(lambda host: cluster.psql(host, "ledger", "SELECT count(*) FROM ledger WHERE run = 'cut off'"))) == {"0"}
+    assert set(cluster.everywhere(lambda host: cluster.psql(host, "ledger", "SELECT count(*) FROM ledger WHERE run = 'cut off'"),
+                                  north.servers + south.servers)) == {"0"}
 
 
 def test_an_old_site_that_is_refused_stays_down(cluster):
@@ -193,13 +194,13 @@ def test_an_old_site_that_is_refused_stays_down(cluster):
     changed(follower, "site", "promote", "--allow-data-loss")
     is_healthy(follower)
     rule = f"host all all {leader.vip.rpartition('.')[0]}.0/24 reject"
-    for host in follower.names:
+    for host in follower.servers:
         cluster.on(host, "sed", "-i", f"1i {rule}", follower.sql(host, "SHOW hba_file"))
         follower.sql(host, "SELECT pg_reload_conf()")
     cluster.lab("boot", *leader.names)
     assert not wait_for(leader.primaries, 40)
     assert "may accept writes" in " ".join(pgmahout(leader, "status").said.split())
-    for host in follower.names:
+    for host in follower.servers:
         cluster.on(host, "sed", "-i", "1d", follower.sql(host, "SHOW hba_file"))
         follower.sql(host, "SELECT pg_reload_conf()")
     assert wait_for(lambda: leader.status()["site"]["role"] == "held down", HANGS)

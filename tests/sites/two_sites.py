@@ -1,6 +1,7 @@
 """Two clusters in one lab, each in a network of its own, and the ledger across both."""
 
 import json
+import os
 import subprocess
 import time
 from contextlib import contextmanager
@@ -15,6 +16,7 @@ from ledgerlib import audit, writers
 NETWORKS = "10.0.0.0/24,10.0.1.0/24"
 # Two processors cannot carry six Prometheus. A drill logs in as the superuser.
 SETTINGS = f'pgmahout_monitoring: "off"\npgmahout_superuser_from_network: true\npgmahout_client_networks: {NETWORKS}\n'
+WITH_WITNESSES = os.environ.get("PGMAHOUT_LAB_WITNESSES") == "1"  # the last node of each site
 HALF_OF_THE_ROUND_TRIP = "25"
 
 
@@ -51,8 +53,10 @@ class Site(InitialCluster):
         Cluster.__init__(self, NAME, INVENTORY.with_name(self.title))
         placed(self, nodes)
         self.vip = nodes[0].address[:-1] + "0"
+        self.witness = nodes[-1].name if WITH_WITNESSES else ""
 
     def describe(self, *options, settings=""):
+        options += ("--witness", self.witness) if self.witness else ()
         self.init(PGMAHOUT, "--system", SYSTEM.base, "--stack", STACK, "--vip", self.vip, "--cluster-name", self.title, *options)
         self.write("zz_lab_settings", SETTINGS + settings)
 
@@ -63,7 +67,7 @@ class Site(InitialCluster):
         """From which address each server streams."""
         return self.everywhere(lambda host: self.try_on(
             host, "sudo", "-u", "postgres", "psql", "-XAtq", "-c",
-            "SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'"))
+            "SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'"), self.servers)
 
 
 def link(whole, loss="0"):
@@ -74,7 +78,7 @@ def has_caught_up(follower, primary):
     """All its servers stream from that node, and have replayed what it had written when the wait began."""
     goal = follower.sql(primary.name, "SELECT pg_current_wal_flush_lsn()")
     assert wait_for(lambda: set(follower.followers()) == {primary.address}, HANGS, 1), pgmahout(follower, "status").said
-    for host in follower.names:
+    for host in follower.servers:
         assert wait_for(lambda host=host: follower.try_on(
             host, "sudo", "-u", "postgres", "psql", "-XAtqc", f"SELECT pg_last_wal_replay_lsn() >= '{goal}'") == "t", HANGS, 1)
 
