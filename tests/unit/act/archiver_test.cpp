@@ -247,7 +247,7 @@ TEST_CASE("a node reports until when it has room for queued WAL") {
   REQUIRE(utime(file.c_str(), &an_hour_ago) == 0);
   const auto queue = act::measure_queue(at.node.context());
   CHECK(queue.room_ends > now + 3600);
-  CHECK(queue.room_ends < now + 11 * 3600);
+  CHECK(queue.room_ends < now + 11L * 3600);
   CHECK(!queue.dropped);
   at.archive_files({act::kDroppedWal});
   CHECK(act::measure_queue(at.node.context()).dropped);

@@ -47,7 +47,7 @@ ECDSA_SIG* signature_of(const Digest& message, EVP_PKEY* signing) {
   known.append_range(message);
   // Far longer than any curve's order, so that the remainder is not biased.
   std::vector<unsigned char> drawn;
-  for (; drawn.size() < 2 * kLongestKey; known.push_back(0)) drawn.append_range(digest_of(known));
+  for (; drawn.size() < 2UZ * kLongestKey; known.push_back(0)) drawn.append_range(digest_of(known));
   const auto nonce = number_from(drawn);
   const auto work = owned(BN_CTX_new(), BN_CTX_free);
   const auto point = owned(EC_POINT_new(curve.get()), EC_POINT_free);

@@ -20,7 +20,7 @@ struct OtherSite {
   bool begins_as_follower = false;     ///< of this site, when it is built
   bool is_foreign = false;   ///< another tool runs it, so it neither follows nor holds itself down
   bool is_verified = false;  ///< a foreign one, by kOtherSiteAuthoritiesFile
-  std::string authorities = {};  ///< that file's content, "none", or empty if the user has not said
+  std::string authorities;   ///< that file's content, "none", or empty if the user has not said
 
   [[nodiscard]] bool exists() const { return !addresses.empty(); }
   [[nodiscard]] bool may_follow_us() const { return exists() && !is_foreign; }

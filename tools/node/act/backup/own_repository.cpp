@@ -141,7 +141,7 @@ class RoomKeeper {
 void keep_room_for_data(const Context& context) {
   if (!has_repository(context)) return;
   if (const auto cluster = data_identifier(within(context, kRoomTimeout)))
-    (void)backups_of(context).allow(*cluster, context.deadline.within(kRoomTimeout));
+    std::ignore = backups_of(context).allow(*cluster, context.deadline.within(kRoomTimeout));
   RoomKeeper keeper(context);
   poll_until_stopped(keeper, context.deadline, kRoomInterval);
 }
