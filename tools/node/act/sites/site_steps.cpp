@@ -300,13 +300,16 @@ model::Result<rejoin::Outcome> follow(const Context& context) {
   const auto lock = take_lock(context, SiteLock::server);
   if (!lock) return std::unexpected(lock.error());
   const auto record = read_record(context).value_or(model::SiteRecord{});
+  // The other site admits only servers.
+  if (context.self.witness)
+    return replace_record(context, record, {.takeover = record.takeover, .taken = record.taken})
+        .transform([] { return rejoin::Outcome{}; });
   const auto primary = primary_to_follow(context);
   if (!primary) return std::unexpected(primary.error());
-  auto done = context.self.witness || reach_on_disk(context) ? Done{} : mark_for_copy(context);
+  auto done = reach_on_disk(context) ? Done{} : mark_for_copy(context);
   if (done)
     done = replace_record(context, record, decide::having_seen({.taken = record.taken}, *primary));
   if (!done) return std::unexpected(done.error());
-  if (context.self.witness) return rejoin::Outcome{};
   rejoin::forget_copy_as_stuck(context);
   return rejoin_other_site(context, *primary);
 }
