@@ -173,7 +173,7 @@ def test_a_forced_promotion_during_a_partition(cluster):
     link(cluster)
     assert wait_for(lambda: not leader.primaries(), HANGS)
     cluster.on(old, "chmod", "u+w", "/var/lib/pgmahout")
-    assert wait_for(lambda: leader.status()["site"]["role"] == "held down" and not leader.primaries(), HANGS)
+    assert wait_for(lambda: leader.status().get("site", {}).get("role") == "held down" and not leader.primaries(), HANGS)
     cluster.lab("kill", *leader.names)
     cluster.lab("boot", *leader.names)
     assert not wait_for(leader.primaries, 15)
@@ -203,7 +203,7 @@ def test_an_old_site_that_is_refused_stays_down(cluster):
     for host in follower.servers:
         cluster.on(host, "sed", "-i", "1d", follower.sql(host, "SHOW hba_file"))
         follower.sql(host, "SELECT pg_reload_conf()")
-    assert wait_for(lambda: leader.status()["site"]["role"] == "held down", HANGS)
+    assert wait_for(lambda: leader.status().get("site", {}).get("role") == "held down", HANGS)
     changed(leader, "site", "follow")
     follows(leader, follower)
 
