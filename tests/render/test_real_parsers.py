@@ -96,6 +96,9 @@ class World:
             "pgmahout_watchdog_key": "watchdog0key0of0the0test",
             "pgmahout_password_key": "a key: with \\ 'all' \"that\" # %",
             "pgmahout_num_init_children": 4,
+            # The tests log in everywhere, and in clear text.
+            "pgmahout_tls": "offered", "pgmahout_superuser_from_network": True, "pgmahout_pgpool_networks": "",
+            "pgmahout_haproxy": False, "pgmahout_backup_target": "none", "pgmahout_monitoring": "off",
             "pgmahout_postgresql_settings": {"pgmahout.nasty": NASTY_SETTING,
                                              "log_statement": "ddl",
                                              "DateStyle": "SQL, DMY",
