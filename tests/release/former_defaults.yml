@@ -1,5 +1,5 @@
 ---
-# What a setting was up to 0.4.0 if no inventory named it.
+# The defaults of the releases up to 0.4.0.
 pgmahout_archive_size: "-1"
 pgmahout_backup_target: none
 pgmahout_balance_reads: true

@@ -14,7 +14,7 @@ argument_specs:
       tools_former_vip:
         type: str
         default: ""
-        description: A virtual IP that the cluster no longer has, and that is taken down.
+        description: The role takes this virtual IP down.
       tools_package:
         type: str
         default: ""

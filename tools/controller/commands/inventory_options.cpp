@@ -162,7 +162,7 @@ std::expected<inventory::Loaded, model::Errors> load_reachable(inventory::LoadOp
   return loaded;
 }
 
-// What is installed counts from the next run of site.yml on, so it is left out here.
+// Leaves the installed programs out: a repaired package opens a port only when site.yml runs.
 model::FoundHosts ask_hosts(const model::Cluster& cluster, ports::Shell& shell,
                             std::stop_token stop) {
   constexpr ports::Duration kHostsTimeout = std::chrono::seconds(10);

@@ -31,7 +31,7 @@ CLI::Option* add_inventory_options(
 [[nodiscard]] std::expected<inventory::Loaded, model::Errors> load_reachable(
     inventory::LoadOptions options);
 
-/// What those of the cluster's hosts that answer have.
+/// Asks the hosts for their system and their running cluster, and skips those that do not answer.
 [[nodiscard]] model::FoundHosts ask_hosts(const model::Cluster& cluster, ports::Shell& shell,
                                           std::stop_token stop = {});
 

@@ -7,15 +7,15 @@
 
 namespace pgmahout::render {
 
-/// What the rendered access rules of a cluster say to a client.
+/// Applies a cluster's rendered access rules to a client.
 class Admission {
  public:
   explicit Admission(model::Cluster cluster);
 
   [[nodiscard]] std::uint16_t port_of(const model::ConnectedClient& client) const;
 
-  /// What it must show, with "password" for every kind of one; empty: it is refused. A rule that
-  /// only a server can evaluate is taken to admit it, and not to refuse it.
+  /// The method that admits the client, with "password" for every kind of one; empty: the rules
+  /// refuse it. A rule that only a server can evaluate may admit the client, and never refuses it.
   [[nodiscard]] std::string method_for(const model::ConnectedClient& client,
                                        const std::vector<std::string>& groups) const;
 

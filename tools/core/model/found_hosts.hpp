@@ -13,8 +13,8 @@ struct InstalledProgram {
   bool has_hole = false;  ///< one by which a client becomes somebody else
 };
 
-/// What the hosts have. A new cluster's defaults follow their system, and a running one keeps its
-/// own.
+/// The hosts' system and programs. A new cluster's defaults follow their system, and a running one
+/// keeps its own.
 struct FoundHosts {
   std::string system;  ///< see model/platforms.hpp; empty: no host was asked, or none answered
   std::optional<Cluster> running;

@@ -54,7 +54,7 @@ std::optional<NewFile> access_file(const model::Cluster& first, const model::New
     text += "pgmahout_tls_client_ca: " + yaml_lines(first.tls.client_authorities);
   if (text.empty()) return std::nullopt;
   return NewFile{"group_vars/postgres/rules.yml",
-                 "---\n# Who may log in, as at the first site. Change both together.\n" + text};
+                 "---\n# The first site's access rules. Change both sites together.\n" + text};
 }
 
 std::string secret_access_text(const model::Cluster& first, const model::NewInventory& second) {

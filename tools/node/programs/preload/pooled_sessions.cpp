@@ -59,7 +59,7 @@ constexpr std::uint16_t kAdvisoryLocks = 2;
 constexpr char kReadyForQuery = 'Z';
 constexpr char kParameterStatus = 'S';
 
-// They leave nothing behind but settings. What a procedure runs passes the hook by itself.
+// These commands leave only settings behind. A procedure's statements each pass the hook.
 constexpr auto kHarmless = std::to_array<std::string_view>(
     {"BEGIN", "START TRANSACTION", "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE", "SET", "RESET",
      "SHOW", "SET CONSTRAINTS", "LOCK TABLE", "NOTIFY", "CALL", "DO", "DEALLOCATE"});
