@@ -163,6 +163,10 @@ members:
       controller's SSH settings. Empty if there is no description.
   returned: always
   type: dict
+deployed_rules:
+  description: The access rules of the description in C(deployed), without the options of LDAP and RADIUS.
+  returned: always
+  type: dict
 deployed:
   description: That description, without the user's settings and access rules. Empty if there is none.
   returned: always
@@ -404,6 +408,18 @@ def members(module):
         return {}
 
 
+def deployed_rules(path: str) -> dict:
+    """The user's access rules in that description, without the options of the methods that take a secret."""
+    try:
+        with open(path, encoding="utf-8") as text:
+            description = json.load(text)
+        return {server: {"hba_rules": [dict(rule, options="") if rule["method"] in ("ldap", "radius") else rule
+                                       for rule in description[server].get("hba_rules", [])]}
+                for server in ("postgresql", "pgpool") if server in description}
+    except (OSError, ValueError, AttributeError, KeyError, TypeError):
+        return {}
+
+
 def deployed(path: str) -> dict:
     """The cluster description that an earlier run left on the node."""
     try:
@@ -504,6 +520,7 @@ def main():
         pause_owner=(note(module, "paused.json") or {}).get("owner", ""),
         members=members(module),
         deployed=deployed(module.params["description"]),
+        deployed_rules=deployed_rules(module.params["description"]),
         server=ask_server(module, superuser),
         **found
     )
