@@ -29,7 +29,8 @@
     of_nodes: cluster_state_clients
     given:
       cluster: "{{ cluster_state_cluster }}"
-      running: "{{ __cluster_state_leading.deployed | combine(__cluster_state_leading.deployed_rules, recursive=true) }}"
+      running: >-
+        {{ __cluster_state_leading.deployed | combine(__cluster_state_leading.deployed_rules, recursive=true) }}
       users: "{{ cluster_state_users }}"
   vars:
     __cluster_state_leading: "{{ hostvars[cluster_state_primary or inventory_hostname].cluster_state_probe }}"
