@@ -4,11 +4,12 @@ import json
 import re
 import subprocess
 import sys
+from contextlib import contextmanager
 
 import pytest
 from backuplib.places import Place
 from failoverlib import kinds, lab, site
-from failoverlib.cluster import HANGS, INVENTORY, LEDGER_PASSWORD, NAME, STACK, Cluster, run, wait_for
+from failoverlib.cluster import HANGS, INVENTORY, LEDGER_PASSWORD, NAME, STACK, Cluster, Failed, run, wait_for
 from failoverlib.initial import OF_THE_LAB
 from failoverlib.operations import pgmahout
 from lablib.systems import SYSTEM
@@ -20,6 +21,12 @@ USERS = {"pgmahout_users": [{"name": name, "password": LEDGER_PASSWORD} for name
          "pgmahout_databases": [{"name": "ledger", "owner": "ledger", "readers": ["reports"]}]}
 KEEPER = "postgres3"
 VERIFIED = "sslmode=verify-full sslrootcert=ca.crt"
+SECOND = "/srv/shared/second"
+TIES = """CREATE EXTENSION postgres_fdw; CREATE EXTENSION file_fdw; CREATE SERVER files FOREIGN DATA WRAPPER file_fdw;
+CREATE SERVER production FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '{vip}', port '5000', dbname 'ledger');
+CREATE USER MAPPING FOR PUBLIC SERVER production OPTIONS (user 'ledger', password '{password}');
+CREATE FOREIGN TABLE of_production (oid oid) SERVER production OPTIONS (schema_name 'pg_catalog', table_name 'pg_largeobject_metadata');
+CREATE FOREIGN TABLE of_a_program (line text) SERVER files OPTIONS (program 'echo production')"""
 HOOK = """import http.server
 class Hook(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
@@ -162,11 +169,18 @@ def test_backups_give_way_to_the_data(cluster):
 
     ask(cluster, at(cluster, 5000), "CREATE TABLE notes AS SELECT 'written before the mistake'::text AS note")
     assert pgmahout(cluster, "backup", "--full").code == 0 and fulls() == 2
+    ask(cluster, at(cluster, 5000), "CREATE TABLE noise AS SELECT sha512(n::text::bytea) FROM generate_series(1, 1000000) AS n")
+    assert pgmahout(cluster, "backup", "mark", "noisy").code == 0 and pgmahout(cluster, "backup").code == 0
     leave_free(60)
     assert wait_for(lambda: fulls() == 1 and "deleted for lack of disk space" in status(cluster), HANGS), status(cluster)
     leave_free(20)
     assert wait_for(lambda: "none is left" in status(cluster), HANGS), status(cluster)
     assert "too little for the data" in " ".join(pgmahout(cluster, "backup").said.split())
+    leave_free(60)  # The next backup takes 70 MB, which nobody knows before it has tried.
+    assert pgmahout(cluster, "backup").code != 0
+    assert wait_for(lambda: not cluster.on("postgres2", "find", "/mnt/small/backups", "-path", "*/backup/*F/*"), HANGS)
+    assert "too little for the data" in " ".join(pgmahout(cluster, "backup").said.split())
+    ask(cluster, at(cluster, 5000), "DROP TABLE noise")
     leave_free(300)
     assert pgmahout(cluster, "backup").code == 0 and fulls() == 1
 
@@ -186,8 +200,12 @@ def test_a_target_outside_gets_the_whole_history(cluster):
 
 
 def test_a_new_passphrase_takes_a_new_folder(cluster):
-    for folder in ("old", "new"):
-        write("more", {"pgmahout_backup_target": f"ssh://postgres1/srv/{folder}", "pgmahout_backup_passphrase": f"the-passphrase-that-is-{folder}"})
+    cluster.psql(cluster.primary(), "ledger", TIES.format(vip=cluster.vip, password=LEDGER_PASSWORD))
+    assert cluster.psql(cluster.primary(), "ledger", "SELECT count(*) FROM of_production") == "0"
+    assert pgmahout(cluster, "backup").code == 0
+    cluster.on("postgres1", "install", "-d", "-m", "1777", SECOND)
+    for folder, more in (("old", {}), ("new", {"pgmahout_second_backup_target": SECOND})):
+        write("more", {"pgmahout_backup_target": f"ssh://postgres1/srv/{folder}", "pgmahout_backup_passphrase": f"the-passphrase-that-is-{folder}", **more})
         lab.play_site(cluster, "--skip-tags", "verify")
         assert pgmahout(cluster, "backup").code == 0
 
@@ -196,6 +214,63 @@ def test_a_new_passphrase_takes_a_new_folder(cluster):
                               f"pgbackrest --no-config --repo1-cipher-type=aes-256-cbc --repo1-path=/srv/{folder}/pgmahout info 2>&1 | grep -a 'full backup'")
 
     assert opens("old", "old") and opens("new", "new") and not opens("new", "old")
+    cluster.on("postgres1", "sh", "-ec", "sed -i -E 's/:[0-9]+/:1/' $(find /var/lib/pgmahout -name left_repositories)")
+    assert wait_for(lambda: not cluster.on("postgres1", "ls", "/srv/old"), HANGS) and opens("new", "new")
+
+
+@contextmanager
+def second_is_down(cluster):
+    cluster.on("postgres1", "chmod", "0", SECOND)
+    try:
+        yield
+    finally:
+        cluster.on("postgres1", "chmod", "1777", SECOND)
+    for host in cluster.names:
+        assert wait_for(lambda: not cluster.on(host, "find", "/data1/pgsql", "-path", "*/waiting-second*/0*"), HANGS), host
+
+
+def test_the_second_repository_gets_the_wal_that_a_restore_did_not_wait_for(cluster):
+    assert wait_for(lambda: pgmahout(cluster, "backup", "--second").code == 0, HANGS, 5)
+    with second_is_down(cluster):
+        ask(cluster, at(cluster, 5000), "CREATE TABLE notes AS SELECT 'written before the mistake'::text AS note")
+        for _ in range(2):
+            assert pgmahout(cluster, "backup", "mark", "third").code == 0
+            cluster.sql(cluster.primary(), "SELECT pg_switch_wal()")
+        ask(cluster, at(cluster, 5000), "DROP TABLE notes")
+        changed(cluster, "restore", "--to-name", "third")
+    is_healthy(cluster)
+    ended = pgmahout(cluster, "restore", "--second", "--latest", "--database", "ledger", "--table", "notes", "--out", "-", "--yes")
+    assert ended.code == 0 and "written before the mistake" in ended.said, ended.said
+
+
+def test_a_copy_reaches_no_foreign_server_and_the_former_backups_expire(cluster, tmp_path):
+    def folders(place):
+        return cluster.on("postgres1", "ls", f"{place}/pgmahout/backup").split()
+
+    # The first repository stands for that of a cluster elsewhere.
+    (tmp_path / "hosts.yml").write_text(json.dumps({"postgres": {
+        "hosts": {f"far{n}": {"ansible_host": f"10.9.0.{n}"} for n in (1, 2, 3)},
+        "vars": {"pgmahout_network": "10.9.0.0/24", "pgmahout_vip": "10.9.0.9", "pgmahout_backup_target": "/srv/shared/backups",
+                 "pgmahout_postgresql_version": SYSTEM.postgresql, **SECRETS,
+                 "pgmahout_postgres_password": "of0the0original", "pgmahout_replication_password": "of0the0original0too"}}}))
+    (former,) = folders("/srv/new")
+    with second_is_down(cluster):
+        changed(cluster, "copy", "--from", tmp_path / "hosts.yml", "--allow-data-loss")
+    is_healthy(cluster)
+    primary = cluster.primary()
+    for table, why in (("of_production", "user mapping not found"), ("of_a_program", 'program "false" failed')):
+        with pytest.raises(Failed, match=why):
+            cluster.psql(primary, "ledger", f"TABLE {table}")
+    assert LEDGER_PASSWORD not in cluster.psql(primary, "ledger", "TABLE pg_user_mappings; TABLE pg_foreign_server")
+    for place, option in (("/srv/new", ()), (SECOND, ("--second",))):
+        assert wait_for(lambda: cluster.try_on("postgres1", "ls", f"{place}/pgmahout/former"), HANGS)
+        assert wait_for(lambda: pgmahout(cluster, "backup", *option).code == 0, HANGS, 5)
+        due = ("systemctl", "start", "pgmahout-backup" + "-second" * len(option))
+        cluster.everywhere(lambda host: cluster.try_on(host, *due))
+        assert former in folders(place)
+        cluster.on("postgres1", "sh", "-ec", f"cd {place}/pgmahout/former; mv {former}-* {former}-1")
+        assert wait_for(lambda: cluster.everywhere(lambda host: cluster.try_on(host, *due)) and former not in folders(place), HANGS, 5)
+        assert len(folders(place)) == 1 and former not in cluster.on("postgres1", "ls", f"{place}/pgmahout/archive")
 
 
 def test_a_former_virtual_ip_is_taken_down(cluster):

@@ -143,7 +143,7 @@ def test_a_change_that_passes_the_ban_refuses_the_switch(cluster):
     past_the_ban("DROP TABLE hotfix; ALTER INDEX pgbench_tellers_pkey SET (fillfactor = 70)")
     assert "a change of the index public.pgbench_tellers_pkey" in words_of(upgrade(cluster, "switch", "--yes", code=REFUSED))
     past_the_ban("ALTER INDEX pgbench_tellers_pkey RESET (fillfactor)")
-    cluster.psql(cluster.primary(), "bench", "COMMENT ON ROLE former IS 'has left'")
+    cluster.psql(cluster.primary(), "bench", "COMMENT ON ROLE former IS 'has left'; GRANT SET ON PARAMETER log_statement TO former")
     cluster.psql(cluster.primary(), "bench", "REASSIGN OWNED BY former TO admin")
     assert "the table public.owned of admin" in words_of(upgrade(cluster, "switch", "--yes", code=REFUSED))
     cluster.psql(cluster.primary(), "bench", "REASSIGN OWNED BY admin TO former")
@@ -189,7 +189,8 @@ def test_the_switch(cluster, tmp_path):
     switched(cluster, tmp_path, "switch", 1)
 
 
-def test_a_late_comment_on_a_role_has_come_along(cluster):
+def test_a_late_comment_and_right_of_a_role_have_come_along(cluster):
+    assert cluster.sql(cluster.primary(), "SELECT has_parameter_privilege('former', 'log_statement', 'SET')") == "t"
     assert cluster.sql(cluster.primary(), "SELECT shobj_description('former'::regrole, 'pg_authid')") == "has left"
 
 
@@ -233,5 +234,6 @@ def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):
     until(cluster, "ending the upgrade on " + cluster.others(cluster.primary())[0], "finish")
     upgrade(cluster, "back", "--yes", code=REFUSED)
     assert f"pgmahout_postgresql_version: {NEW}" in upgrade(cluster, "finish", "--yes").said
+    assert wait_for(lambda: cluster.on(cluster.primary(), "find", "/srv/shared/backups", "-path", f"*/former/{old}-*"), HANGS)
     cluster.psql(cluster.primary(), ODD, "ALTER TABLE secrets ADD more int")
     upgrades.is_ordinary(cluster, old, tmp_path)

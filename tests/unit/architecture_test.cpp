@@ -314,6 +314,8 @@ TEST_CASE("the wall clock is read only for people, certificates, backups and tho
                          "core/ports/clock.cpp",
                          "core/ports/clock.hpp",
                          "controller/ports/scheduled_time.cpp",
+                         "node/act/backup/former_clusters.cpp",
+                         "node/act/backup/hand_over.cpp",
                          "node/act/backup/make_backup.cpp",
                          "node/act/backup/queue.cpp",
                          "node/act/backup/neighbours.cpp",

@@ -1,10 +1,13 @@
 #include <array>
 #include <string_view>
+#include <utility>
 
 #include "model/repositories.hpp"
 #include "node/act/backup/archiver.hpp"
 #include "node/act/backup/aside.hpp"
+#include "node/act/backup/former_clusters.hpp"
 #include "node/act/backup/hand_over.hpp"
+#include "node/act/backup/late_wal.hpp"
 #include "node/act/backup/make_backup.hpp"
 #include "node/act/backup/own_repository.hpp"
 #include "node/act/backup/repository.hpp"
@@ -23,6 +26,7 @@ namespace {
 
 constexpr ports::Duration kArchiverInterval{250};
 constexpr ports::Duration kLedgerInterval{60000};
+constexpr ports::Duration kLeftoverInterval{10000};
 constexpr ports::Duration kRepositorySetupTimeout{60000};
 constexpr ports::Duration kNeighboursTimeout{600000};
 
@@ -36,13 +40,30 @@ struct LedgerKeeper {
   }
 };
 
+// Finishes what an upgrade, a restore or a new target has left on this node.
+struct LeftoverKeeper {
+  const act::Context& context;
+  std::string failure;
+
+  void poll() {
+    auto done = act::send_late_wal(context);
+    if (done) done = act::mark_former_clusters(context);
+    if (!context.cluster.backup.is_second)
+      if (auto expired = act::expire_left_repositories(context); !expired) done = expired;
+    const auto before = std::exchange(failure, done ? "" : done.error().what);
+    if (!done && failure != before) context.log.warn("{}", to_string(done.error()));
+  }
+};
+
 model::Result<void> archive(const act::Context& context) {
   auto backups = act::backups_of(context);
   act::Archiver archiver(context, backups);
   LedgerKeeper keeper{context};
+  LeftoverKeeper leftovers{context, {}};
   context.runner.run(
       {[&] { act::poll_until_stopped(archiver, context.deadline, kArchiverInterval); },
        [&] { act::poll_until_stopped(keeper, context.deadline, kLedgerInterval); },
+       [&] { act::poll_until_stopped(leftovers, context.deadline, kLeftoverInterval); },
        [&] { act::keep_room_for_data(context); }});
   return {};
 }

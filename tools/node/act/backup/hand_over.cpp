@@ -1,8 +1,17 @@
 #include "node/act/backup/hand_over.hpp"
 
+#include <fmt/format.h>
+
 #include <filesystem>
+#include <map>
 #include <ranges>
 
+#include "model/json.hpp"
+#include "model/repositories.hpp"
+#include "node/act/backup/former_clusters.hpp"
+#include "node/act/backup/note.hpp"
+#include "node/act/backup/own_repository.hpp"
+#include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
 #include "ports/files.hpp"
 #include "settings/backup_target.hpp"
@@ -14,6 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kOwnRepositoryRecord = "own_repository";
+constexpr const char* kLeftRepositoriesRecord = "left_repositories";
 constexpr ports::Duration kFileTimeout{120000};
 constexpr ports::Duration kListingTimeout{600000};
 
@@ -70,6 +80,36 @@ model::Result<bool> copy_cluster(const Context& context, const fs::path& from,
   return done.transform([] { return true; });
 }
 
+// By directory, since when it gets no more backups.
+std::map<std::string, std::int64_t> left_repositories(const Context& context) {
+  const auto text = context.store.read(kLeftRepositoriesRecord).value_or(std::nullopt);
+  const auto record = model::parse_json(text.value_or("{}"));
+  std::map<std::string, std::int64_t> left;
+  for (const auto& [directory, since] : record.items())
+    if (since.is_number_integer()) left[directory] = since;
+  return left;
+}
+
+// A mount or a link can give one directory two names.
+model::Result<bool> is_in_use(const Context& context, const fs::path& repository) {
+  std::error_code failure;
+  if (!fs::exists(repository, failure)) return false;
+  const auto name =
+      fmt::format("probe.{}", context.deadline.clock().wall_time().time_since_epoch().count());
+  const auto probe = repository / kFormerClusters / name;
+  auto done = ports::make_directories(probe.parent_path());
+  if (done) done = ports::write_file(probe, "");
+  if (!done) return std::unexpected(done.error());
+  model::Result<bool> is_seen = false;
+  for (const auto& cluster : model::by_repository(context.cluster))
+    if (is_seen == false)
+      is_seen = backups_of(with_cluster(context, cluster))
+                    .names_below(kFormerClusters, context.deadline.within(kFileTimeout))
+                    .transform([&](const auto& names) { return names.contains(name); });
+  std::ignore = ports::remove_tree(probe);
+  return is_seen;
+}
+
 }  // namespace
 
 model::Result<void> hand_backups_over(const Context& context) {
@@ -77,18 +117,50 @@ model::Result<void> hand_backups_over(const Context& context) {
   if (!noted || !*noted || **noted == own_repository(context)) return model::without_value(noted);
   const fs::path from = **noted;
   bool is_whole = true;
-  std::error_code failure;
-  for (const auto& cluster : fs::directory_iterator(from / "backup", failure)) {
-    const auto copied = copy_cluster(context, from, cluster.path().filename());
+  for (const auto& cluster : archived_in(from / "backup")) {
+    const auto copied = copy_cluster(context, from, cluster);
     if (!copied) return std::unexpected(copied.error());
     is_whole = is_whole && *copied;
   }
-  if (auto done = context.store.remove(kOwnRepositoryRecord); !done) return done;
-  if (is_whole) return ports::remove_tree(from);
-  context.log.warn(
-      "the backups in {} stay there: the new repository has another passphrase, or backups of this "
-      "cluster already",
-      from.string());
+  const auto stays = is_in_use(context, from);
+  if (!stays || *stays)
+    return stays ? context.store.remove(kOwnRepositoryRecord) : model::without_value(stays);
+  model::Result<void> done;
+  if (is_whole) {
+    for (const auto& mark : archived_in(from / kFormerClusters))
+      if (done) done = put_all(context, from, {fmt::format("{}/{}", kFormerClusters, mark)});
+    if (done) done = ports::remove_tree(from);
+  } else {
+    context.log.warn(
+        "the backups in {} stay there until they expire: the new repository has another "
+        "passphrase, or backups of this cluster already",
+        from.string());
+    auto left = left_repositories(context);
+    left[from.string()] =
+        std::chrono::system_clock::to_time_t(context.deadline.clock().wall_time());
+    done = context.store.write(kLeftRepositoriesRecord, model::to_line(left));
+  }
+  return done ? context.store.remove(kOwnRepositoryRecord) : done;
+}
+
+model::Result<void> expire_left_repositories(const Context& context) {
+  const auto kept_since = std::chrono::system_clock::to_time_t(
+      context.deadline.clock().wall_time() - std::chrono::days(context.cluster.backup.keep_days));
+  auto left = left_repositories(context);
+  for (const auto& [directory, since] : std::map(left)) {
+    const auto disk = disk_of(directory);
+    if (since >= kept_since && disk.free >= disk.wanted()) continue;
+    const auto stays = is_in_use(context, directory);
+    if (!stays) return std::unexpected(stays.error());
+    if (!*stays) {
+      if (auto done = ports::remove_tree(directory); !done) return done;
+      context.log.warn("the former backups in {} are deleted", directory);
+      if (since >= kept_since) note_shortened(context);
+    }
+    left.erase(directory);
+    if (auto done = context.store.write(kLeftRepositoriesRecord, model::to_line(left)); !done)
+      return done;
+  }
   return {};
 }
 

@@ -1,10 +1,12 @@
 #include "node/act/backup/last_wal.hpp"
 
+#include <functional>
 #include <set>
 #include <utility>
 
 #include "model/repositories.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/backup/late_wal.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
 #include "node/act/local_wal.hpp"
@@ -24,24 +26,25 @@ namespace fs = std::filesystem;
 /// Saves the WAL of one node.
 struct WalRescue {
   const Context& context;
-  ports::Backups& backups;
+  std::function<model::Result<void>(const fs::path&)> save;
   model::WalEnd end;
   std::uint64_t segment_bytes;
   model::TimelineHistory history = local_history(context, end.position.timeline);
   fs::path pg_wal = fs::path(context.cluster.postgresql.data_directory) / "pg_wal";
 
   [[nodiscard]] model::Result<void> push(const fs::path& file) const {
-    auto done = backups.push(end.cluster, file, context.deadline);
+    auto done = save(file);
     if (done) context.deadline.note_progress();
     return done;
   }
 
-  [[nodiscard]] model::Result<void> push_history() const {
-    if (history.ancestors.empty()) return {};
-    const auto name = history_file_name(history.timeline);
-    const auto there = backups.read(end.cluster, name, context.deadline);
-    if (!there || *there) return model::without_value(there);
-    return push(pg_wal / name);
+  [[nodiscard]] model::Result<void> push_all_but(const std::set<std::string>& there) const {
+    model::Result<void> done;
+    if (const auto name = history_file_name(history.timeline);
+        !history.ancestors.empty() && !there.contains(name))
+      done = push(pg_wal / name);
+    if (done) done = push_whole_files(there);
+    return done ? push_beginning(there) : done;
   }
 
   // Files past the end are recycled ones with new names.
@@ -134,22 +137,53 @@ model::Result<void> await_own_wal(const Context& context, ports::Backups& backup
                    .hint = "see pgmahout status"});
 }
 
-model::Result<void> empty_queue(const Context& context, ports::Backups& backups,
-                                const LastWal& how) {
-  auto done = push_queue(context, backups);
-  if (done && how.is_unclean) done = model::without_value(save_wal(context, backups));
-  if (done || !how.may_lose) return done;
-  // The WAL of another cluster would block the queue for good.
-  context.log.warn("the last WAL is given up: {}", to_string(done.error()));
+model::Result<void> send_last_wal(const Context& context, ports::Backups& backups,
+                                  bool is_unclean) {
+  const auto done = push_queue(context, backups);
+  return done && is_unclean ? model::without_value(save_wal(context, backups)) : done;
+}
+
+// The WAL of another cluster would block the queue for good.
+model::Result<void> give_up_queue(const Context& context, const model::Error& why) {
+  context.log.warn("the last WAL is given up: {}", to_string(why));
   const fs::path waiting = waiting_directory(context);
   for (const auto& file : archived_in(waiting))
     if (auto gone = ports::remove_tree(waiting / file); !gone) return gone;
   return {};
 }
 
+model::Result<void> keep_for_later(const Context& context, bool is_unclean) {
+  const auto control = context.server.control_data(context.deadline);
+  if (!control) return std::unexpected(control.error());
+  const auto late = late_wal_directory(context, control->system_identifier);
+  if (!late) return std::unexpected(late.error());
+  const fs::path waiting = waiting_directory(context);
+  for (const auto& name : archived_in(waiting)) {
+    std::error_code failure;
+    fs::rename(waiting / name, *late / name, failure);
+    // The archiver may have pushed it meanwhile.
+    if (failure && fs::exists(waiting / name))
+      return std::unexpected(
+          model::Error{.what = "cannot move " + name + ": " + failure.message()});
+  }
+  if (!is_unclean) return ports::sync_directory(*late);
+  const auto copy = [&](const fs::path& file) {
+    return ports::read_file(file).and_then(
+        [&](const std::string& wal) { return ports::write_file(*late / file.filename(), wal); });
+  };
+  const WalRescue rescue{context,
+                         copy,
+                         {control->system_identifier, newest_wal_end(context, *control)},
+                         control->wal_segment_bytes};
+  std::set<std::string> archived;
+  for (const fs::path status : archived_in(rescue.pg_wal / "archive_status"))
+    if (status.extension() == ".done") archived.insert(status.stem());
+  return rescue.push_all_but(archived);
+}
+
 }  // namespace
 
-// Clients may be waiting, so the other repository gets little time. Its survey finds what it lacks.
+// Clients may be waiting, so the other repository gets little time now, and the rest later.
 model::Result<void> push_last_wal(const Context& context, ports::Backups& backups,
                                   const LastWal& how) {
   constexpr ports::Duration kOtherRepositoryTimeout{5000};
@@ -157,11 +191,15 @@ model::Result<void> push_last_wal(const Context& context, ports::Backups& backup
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "its server is still running and writing WAL",
                                         .node = context.self.name});
-  auto done = empty_queue(context, backups, how);
+  auto done = send_last_wal(context, backups, how.is_unclean);
+  if (!done && how.may_lose) done = give_up_queue(context, done.error());
   for (const auto& cluster : model::by_other_repository(context.cluster)) {
-    const Context other = within(with_cluster(context, cluster), kOtherRepositoryTimeout);
+    const Context other = with_cluster(context, cluster);
     auto theirs = backups_of(other);
-    if (done) done = empty_queue(other, theirs, {.is_unclean = how.is_unclean, .may_lose = true});
+    if (!done || send_last_wal(within(other, kOtherRepositoryTimeout), theirs, how.is_unclean))
+      continue;
+    if (const auto kept = keep_for_later(other, how.is_unclean); !kept)
+      done = give_up_queue(other, kept.error());
   }
   return done;
 }
@@ -185,12 +223,17 @@ model::Result<model::WalEnd> save_wal(const Context& context, ports::Backups& ba
   if (!wal) return std::unexpected(wal.error());
   std::set<std::string> there;
   for (const auto& file : wal->files) there.insert(file.name);
-  const WalRescue rescue{context, backups, *end, control->wal_segment_bytes};
-  auto done = rescue.push_history();
-  if (done) done = rescue.push_whole_files(there);
-  if (done) done = rescue.push_beginning(there);
-  if (!done) return std::unexpected(done.error());
-  return end;
+  const auto push = [&](const fs::path& file) {
+    return backups.push(end->cluster, file, context.deadline);
+  };
+  const WalRescue rescue{context, push, *end, control->wal_segment_bytes};
+  if (!rescue.history.ancestors.empty()) {
+    const auto name = history_file_name(rescue.history.timeline);
+    const auto history = backups.read(end->cluster, name, context.deadline);
+    if (!history) return std::unexpected(history.error());
+    if (*history) there.insert(name);
+  }
+  return rescue.push_all_but(there).transform([&] { return *end; });
 }
 
 model::Result<void> await_wal_of(const Context& context, ports::Backups& backups,

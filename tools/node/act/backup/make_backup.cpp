@@ -10,6 +10,7 @@
 #include "decide/backup/holes.hpp"
 #include "model/repositories.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/backup/former_clusters.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/own_repository.hpp"
 #include "node/act/backup/queue.hpp"
@@ -111,6 +112,7 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
       done.error().what == ports::local::kOtherVersion)
     done = leave_to_primary(context, order);
   if (!done) return std::unexpected(done.error());
+  note_backup_fitted(context);
   const auto surveyed = survey_own(context, backups);
   if (!surveyed) context.log.warn("the WAL was not looked at: {}", to_string(surveyed.error()));
   const auto kept = surveyed ? model::Result<model::StoredBackups>(surveyed->backups)
@@ -165,7 +167,10 @@ model::Result<void> make_due_backup(const Context& context, ports::Backups& back
   const model::Node& primary = *context.cluster.find(pair->primary);
   const auto& state = *seen.at(primary.id).server;
   auto done = make_due_backup(context, backups, primary, state.history);
-  if (!done) note_missing_backup(context, done.error().what);
+  if (!done)
+    note_missing_backup(context, done.error().what);
+  else if (const auto expired = expire_former_clusters(context); !expired)
+    context.log.warn("cannot expire a former cluster's backups: {}", to_string(expired.error()));
   return done;
 }
 

@@ -1,8 +1,10 @@
 #include "node/act/backup/own_repository.hpp"
 
 #include <filesystem>
+#include <ranges>
 
 #include "model/amounts.hpp"
+#include "model/parse.hpp"
 #include "node/act/backup/aside.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/backup/repository.hpp"
@@ -17,6 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr const char* kOutgrownRecord = "backup_outgrown";
 constexpr ports::Duration kRoomInterval{2000};
 constexpr ports::Duration kRoomTimeout{120000};
 // A tight disk may stay so for months.
@@ -27,11 +30,10 @@ bool has_repository(const Context& context) {
 }
 
 decide::RepositoryDisk repository_disk(const Context& context) {
-  std::error_code failure;
-  const auto space =
-      fs::space(fs::path(settings::repository_on_node(context.cluster)).parent_path(), failure);
-  if (failure) return {};
-  return {.size = space.capacity - space.free + space.available, .free = space.available};
+  auto disk = disk_of(fs::path(settings::repository_on_node(context.cluster)).parent_path());
+  const auto noted = context.store.read(kOutgrownRecord).value_or(std::nullopt);
+  disk.outgrown = model::parse_number<std::uint64_t>(noted.value_or("")).value_or(0);
+  return disk;
 }
 
 std::uint64_t bytes_below(const fs::path& directory) {
@@ -88,7 +90,7 @@ class RoomKeeper {
     if ((is_urgent || !there->empty()) && remove_other_clusters(own)) return true;
     if (const auto unfinished = unfinished_backups(own); is_urgent && !unfinished.empty())
       return backups_.interrupt(*cluster, bounded.deadline).transform([&] {
-        return remove_all(unfinished);
+        return remove_outgrown(unfinished);
       });
     const auto step = decide::make_room(disk, *there, 0);
     if (step == decide::ForRoom::expire_oldest) {
@@ -124,6 +126,14 @@ class RoomKeeper {
     return folders;
   }
 
+  // Without its size the next backup would fill the disk just as far.
+  [[nodiscard]] bool remove_outgrown(const std::vector<fs::path>& unfinished) const {
+    const auto bytes = std::ranges::max(unfinished | std::views::transform(bytes_below));
+    const bool is_removed = remove_all(unfinished);
+    std::ignore = context_.store.write(kOutgrownRecord, std::to_string(bytes));
+    return is_removed;
+  }
+
   static bool remove_all(const std::vector<fs::path>& folders) {
     return std::ranges::count_if(folders, [](const fs::path& each) {
              return ports::remove_tree(each).has_value();
@@ -137,6 +147,17 @@ class RoomKeeper {
 };
 
 }  // namespace
+
+decide::RepositoryDisk disk_of(const std::string& directory) {
+  std::error_code failure;
+  const auto space = fs::space(directory, failure);
+  if (failure) return {};
+  return {.size = space.capacity - space.free + space.available, .free = space.available};
+}
+
+void note_backup_fitted(const Context& context) {
+  if (has_repository(context)) std::ignore = context.store.remove(kOutgrownRecord);
+}
 
 void keep_room_for_data(const Context& context) {
   if (!has_repository(context)) return;

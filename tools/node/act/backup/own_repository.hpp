@@ -1,6 +1,7 @@
 #pragma once
 
 #include "node/act/context.hpp"
+#include "node/decide/backup/room.hpp"
 #include "node/ports/local/pgbackrest.hpp"
 
 // The repository on one of the cluster's own nodes. On other nodes all this does nothing.
@@ -15,5 +16,9 @@ void keep_room_for_data(const Context& context);
 
 /// Whether only a new full backup lets old WAL go.
 [[nodiscard]] bool wants_new_full(const Context& context, const model::StoredBackups& there);
+
+void note_backup_fitted(const Context& context);
+
+[[nodiscard]] decide::RepositoryDisk disk_of(const std::string& directory);
 
 }  // namespace pgmahout::act

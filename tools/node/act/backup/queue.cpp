@@ -30,17 +30,20 @@ DirectoryUsage usage_of(const std::filesystem::path& directory) {
   return pile;
 }
 
-// Same rule as archive_wal: keep a tenth of the disk or 2 GiB free, whichever is less.
 double room_of_archive(const model::Cluster& cluster) {
-  const auto& postgresql = cluster.postgresql;
-  constexpr std::uintmax_t kStaysFree = std::uintmax_t{2} << 30U;
-  std::error_code failure;
-  const auto disk = std::filesystem::space(postgresql.archive_directory, failure);
-  return usage_of(postgresql.archive_directory).bytes + static_cast<double>(disk.available) -
-         static_cast<double>(std::min(disk.capacity / 10, kStaysFree));
+  const auto& archive = cluster.postgresql.archive_directory;
+  return usage_of(archive).bytes + spare_bytes(archive);
 }
 
 }  // namespace
+
+double spare_bytes(const std::filesystem::path& directory) {
+  constexpr std::uintmax_t kStaysFree = std::uintmax_t{2} << 30U;
+  std::error_code failure;
+  const auto disk = std::filesystem::space(directory, failure);
+  return static_cast<double>(disk.available) -
+         static_cast<double>(std::min(disk.capacity / 10, kStaysFree));
+}
 
 std::string waiting_directory(const Context& context) {
   return context.cluster.postgresql.archive_directory + "/waiting" +

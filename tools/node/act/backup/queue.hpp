@@ -43,4 +43,7 @@ struct WalQueue {
 [[nodiscard]] std::optional<std::vector<std::string>> queued_at(const Context& context,
                                                                 const model::Node& primary);
 
+/// As in archive_wal, a tenth of the disk or 2 GiB stay free, whichever is less. May be negative.
+[[nodiscard]] double spare_bytes(const std::filesystem::path& directory);
+
 }  // namespace pgmahout::act

@@ -5,6 +5,8 @@
 
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/backup/former_clusters.hpp"
+#include "node/act/backup/repository.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
 #include "node/act/failover/failover_record.hpp"
 #include "node/act/failover/start_as_primary.hpp"
@@ -70,6 +72,9 @@ class Lead {
   [[nodiscard]] model::Result<void> end() const {
     write_record();
     resume_all();
+    const auto own = data_identifier(context_);
+    if (own && !left_.of.empty() && left_.of != to_string(*own))
+      if (auto done = note_former_cluster(context_, left_.of); !done) return done;
     return forget_prepared(context_);
   }
 

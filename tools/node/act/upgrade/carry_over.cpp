@@ -25,12 +25,20 @@ constexpr const char* kSetSequences =
     "SELECT count(setval(key::regclass, split_part(value, ' ', 1)::bigint,"
     " split_part(value, ' ', 2)::bool)) FROM json_each_text($1::json)";
 
+// Before PostgreSQL 15 there are none. The first superuser (10) has them on every parameter that
+// has any.
+constexpr const char* kParameterRights = R"(
+  WITH parameter_rights AS (
+    SELECT format('PARAMETER %I', parname), a.* FROM pg_parameter_acl, aclexplode(paracl) AS a WHERE grantee <> 10))";
+constexpr const char* kNoParameterRights =
+    "WITH parameter_rights AS (SELECT text '', * FROM aclexplode(NULL))";
+
 // A row is a fact: its name, the statement that makes it true, and the one that takes it back.
 // The cluster's own roles get their settings from pgmahout-heal, by version. A list in SET would
 // be quoted as one name. From 16 on, whoever makes a role administers it without being its member.
 // Before 16 CREATEROLE says that, so with such a version ($2) the grant is left out.
-constexpr const char* kRoleFacts = R"(
-  WITH roles AS (SELECT * FROM pg_authid WHERE rolname !~ '^pg_'),
+constexpr const char* kRoleFacts = R"(,
+  roles AS (SELECT * FROM pg_authid WHERE rolname !~ '^pg_'),
   members AS (
     SELECT g.rolname AS granted, m.rolname AS member, m.rolinherit, bool_or(admin_option) AS admin,
            coalesce(bool_or((to_jsonb(a) -> 'inherit_option')::bool), m.rolinherit) AS inherits,
@@ -46,9 +54,10 @@ constexpr const char* kRoleFacts = R"(
      WHERE NOT coalesce(rolname IN (SELECT json_array_elements_text($1::json)), false)),
   databases AS (SELECT * FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND NOT datistemplate),
   rights AS (
-    SELECT format('%s ON DATABASE %I', privilege_type, datname) AS what, bool_or(is_grantable) AS may_grant,
+    SELECT format('%s ON %s', privilege_type, object) AS what, bool_or(is_grantable) AS may_grant,
            CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END AS whom
-      FROM databases, aclexplode(coalesce(datacl, acldefault('d', datdba))) GROUP BY 1, 3),
+      FROM (SELECT format('DATABASE %I', datname), (aclexplode(coalesce(datacl, acldefault('d', datdba)))).* FROM databases
+            UNION ALL TABLE parameter_rights) AS granted (object) GROUP BY 1, 3),
   facts (step, name, make, take_back) AS (
     SELECT 1, format('the role %I', rolname), format('CREATE ROLE %I', rolname), format('DROP ROLE %I', rolname) FROM roles
     UNION ALL
@@ -107,13 +116,17 @@ struct RoleFact {
 
 model::Result<std::vector<RoleFact>> role_facts(const Context& context, ports::SqlSession& session,
                                                 int oldest_major) {
+  constexpr int kFirstWithParameterRights = 15;
   constexpr int kFirstWithGrantOptions = 16;
   const auto& cluster = context.cluster;
   auto ours = nlohmann::json::array({model::kNodeRole, model::kPoolerRole, cluster.pgpool.user});
   if (cluster.monitoring.wanted()) ours.push_back(cluster.monitoring.user);
-  const auto rows = session.run(
-      {kRoleFacts, {model::to_line(ours), oldest_major < kFirstWithGrantOptions ? "t" : "f"}},
-      context.deadline);
+  const std::string begin =
+      oldest_major < kFirstWithParameterRights ? kNoParameterRights : kParameterRights;
+  const auto rows =
+      session.run({begin + kRoleFacts,
+                   {model::to_line(ours), oldest_major < kFirstWithGrantOptions ? "t" : "f"}},
+                  context.deadline);
   if (!rows) return std::unexpected(rows.error());
   std::vector<RoleFact> facts;
   for (const auto& cells : rows->rows) {

@@ -7,6 +7,7 @@
 #include "model/stack.hpp"
 #include "model/synchronous.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/backup/former_clusters.hpp"
 #include "node/act/backup/last_wal.hpp"
 #include "node/act/backup/other_version.hpp"
 #include "node/act/backup/queue.hpp"
@@ -240,9 +241,12 @@ Done remove_other(const Step& step) {
   auto done = stop_beside(other);
   if (done) done = step.old_copy().remove();
   auto backups = backups_of(other);
-  const bool has_data = other.server.control_data(other.deadline).has_value();
-  if (done && has_data && other.cluster.backup.wanted() && step.record.is_switched())
-    done = push_last_wal(other, backups, {.is_unclean = step.leads()});
+  const auto former = data_identifier(other);
+  if (done && former && other.cluster.backup.wanted()) {
+    if (step.record.is_switched())
+      done = push_last_wal(other, backups, {.is_unclean = step.leads()});
+    if (done && step.leads()) done = note_former_cluster(other, to_string(*former));
+  }
   if (done && step.record.is_switched())
     done = keep_configuration(
         other, kept_file(step.record.from, other.layout.postgresql_conf + "/postgresql.conf"));

@@ -34,7 +34,8 @@ ForRoom make_room(const RepositoryDisk& disk, const model::StoredBackups& there,
 
 bool has_room_for(const RepositoryDisk& disk, const model::StoredBackups& there,
                   model::BackupKind kind) {
-  return disk.free > disk.least() + last_size(there, kind);
+  return disk.free >
+         disk.least() + std::max(last_size(there, kind), disk.outgrown + disk.outgrown / 4);
 }
 
 }  // namespace pgmahout::decide

@@ -158,9 +158,9 @@ model::Result<void> PgBackRest::prepare(const model::SystemIdentifier& cluster,
 model::Result<void> PgBackRest::push(const model::SystemIdentifier& cluster,
                                      const std::string& file, const Deadline& deadline) {
   Command order{.argv = command(cluster)};
-  // The lowest compression level, because it costs CPU time on the primary.
-  append(order.argv,
-         {"--pg1-path=" + place_.data_directory, "--compress-level=1", "archive-push", file});
+  // The lowest compression level, because it costs CPU time on the primary. No data directory is
+  // named, because the cluster's may be gone; pgBackRest compares the WAL with the repository.
+  append(order.argv, {"--compress-level=1", "archive-push", file});
   order.is_long = true;
   if (auto done = make_directories(place_.locks); !done) return done;
   const auto pushed = shell_.run({.node = place_.node}, order, deadline);
@@ -506,11 +506,18 @@ model::Result<void> PgBackRest::put(const std::string& file, const std::string& 
           deadline));
 }
 
+model::Result<void> PgBackRest::remove(const std::string& path, const Deadline& deadline) const {
+  return model::without_value(
+      run({.argv = {"pgbackrest", "--config=" + place_.options, "--recurse", "repo-rm", path},
+           .is_long = true},
+          deadline));
+}
+
 std::optional<RemoteBackupRequest> question_in(std::string_view command) {
   constexpr auto kOfServer = std::to_array<std::string_view>({"backup", "check"});
-  constexpr auto kOfRepository =
-      std::to_array<std::string_view>({"archive-get", "archive-push", "check", "info", "repo-get",
-                                       "repo-ls", "repo-put", "restore", "stanza-create"});
+  constexpr auto kOfRepository = std::to_array<std::string_view>(
+      {"archive-get", "archive-push", "check", "info", "repo-get", "repo-ls", "repo-put", "repo-rm",
+       "restore", "stanza-create"});
   constexpr std::string_view kRole = ":remote";
   if (!command.starts_with("pgbackrest ") || !command.ends_with(kRole)) return std::nullopt;
   const auto digits_after = [&](std::string_view option) {

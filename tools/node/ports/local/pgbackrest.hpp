@@ -32,7 +32,7 @@ struct RemoteBackupRequest {
   std::string about;       ///< "backup": its files; "check": whether it archives
   int process = 0;         ///< number of the parallel process that asks
   bool is_second = false;  ///< it names the second repository's options, and gets that one's locks
-  bool is_for_repository = false;  ///< `about` is then any command that only reads or adds files
+  bool is_for_repository = false;  ///< `about` is then a command on the repository's files
   std::string stanza;
 
   bool operator==(const RemoteBackupRequest&) const = default;
@@ -105,6 +105,8 @@ class PgBackRest : public Backups {
   /// Copies a file of another repository with the same passphrase, as it is.
   [[nodiscard]] model::Result<void> put(const std::string& file, const std::string& name,
                                         const Deadline& deadline) const;
+  /// Removes a file or a folder of the repository, if it is there.
+  [[nodiscard]] model::Result<void> remove(const std::string& path, const Deadline& deadline) const;
 
  private:
   [[nodiscard]] bool has_same_wal(const model::SystemIdentifier& cluster,
