@@ -119,10 +119,16 @@ def test_firewalls(cluster, scratch):
     story.proves_itself()
     client.is_served()
 
+    # A record without the mark names rules without the priority. After that the user adds one that pgmahout has too.
+    cluster.on(FIREWALLD, "sh", "-ec", f"sed -i '/^#/d' /etc/pgmahout/firewall_rules; {THEIRS[FIREWALLD].replace('5001', '8404')}; "
+               "sed -i '/ 5001 /d' /etc/pgmahout/firewall_rules", seconds=120)
+    story.play("--tags", "firewall")
+    cluster.on(FIREWALLD, "sh", "-ec", THEIRS[FIREWALLD].replace("5001", "5000"), seconds=120)
     story.configure(**SETTINGS | {"pgmahout_client_networks": "10.0.0.0/24"})
     story.play("--tags", "firewall")
     for node in cluster.nodes:
         assert not client.open_ports(node.address)
         left = {line for line in cluster.on(node.name, "sh", "-ec", RULES[node.name]).splitlines() if CLIENTS in line}
-        assert ["5001" in line and "pgmahout" not in line for line in left] == [True] * (node.name in THEIRS)
+        ports = sorted(re.search(r"500[01]|8404", line)[0] for line in left if "pgmahout" not in line and "priority" not in line)
+        assert ports == {UFW: ["5001"], FIREWALLD: ["5000", "5001"], NFTABLES: []}[node.name] and len(ports) == len(left)
     trial.settle(cluster, "")

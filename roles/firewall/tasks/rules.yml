@@ -1,5 +1,4 @@
 ---
-# firewalld's rules cannot be marked, so a record tells which ones are ours.
 - name: Read the record of our rules
   ansible.builtin.command:
     argv: [sh, -c, 'test ! -e "$0" || cat "$0"', "{{ __firewall_record }}"]
@@ -9,18 +8,18 @@
 
 - name: Look for the user's own rules that equal ours
   ansible.builtin.command:
-    argv: "{{ ['sh', '-s', '--', __firewall_backend, __firewall_record] + __firewall_wanted + __firewall_former }}"
+    argv: "{{ ['sh', '-s', '--'] + __firewall_wanted + __firewall_former }}"
     stdin: "{{ lookup('ansible.builtin.file', 'their_rules') }}"
   register: __firewall_found
   changed_when: false
   check_mode: false
-  when: __firewall_backend != 'nftables'
+  when: __firewall_backend == 'ufw'
 
 - name: Change the firewall
   ansible.builtin.include_tasks: "{{ __firewall_backend }}.yml"
 
 - name: Record our rules
-  when: __firewall_former != __firewall_rules
+  when: __firewall_former != __firewall_rules or not __firewall_is_marked
   block:
     - name: Create the directory of the record
       ansible.builtin.file:
@@ -34,6 +33,7 @@
       ansible.builtin.copy:
         dest: "{{ __firewall_record }}"
         content: |
+          {{ __firewall_mark }}
           {% for rule in __firewall_rules %}
           {{ rule }}
           {% endfor %}

@@ -15,8 +15,13 @@ __firewall_wanted: >-
   + ['tcp'] | product(firewall_watched_tcp_ports, __firewall_watching) | list)
   | map('join', ' ') | list + __firewall_ssh_rules) | unique | sort }}
 __firewall_record: /etc/pgmahout/firewall_rules
-__firewall_former: "{{ __firewall_recorded.stdout_lines | default([]) }}"
-# ufw and firewalld keep one copy of a rule. If it is the user's, it is neither changed, recorded nor removed.
+__firewall_mark: "# These rules bear pgmahout's comment or priority."
+__firewall_is_marked: "{{ __firewall_mark in __firewall_recorded.stdout_lines | default([]) }}"
+__firewall_former: "{{ __firewall_recorded.stdout_lines | default([]) | reject('equalto', __firewall_mark) | list }}"
+__firewall_rich_rule: >-
+  family="{{ 'ipv6' if ':' in item.2 else 'ipv4' }}" source address="{{ item.2 }}" port port="{{ item.1 }}"
+  protocol="{{ item.0 }}" accept
+# ufw keeps one copy of a rule. If it is the user's, it is neither changed, recorded nor removed.
 __firewall_theirs: "{{ __firewall_found.stdout_lines | default([]) }}"
 __firewall_needed: "{{ __firewall_wanted | reject('in', __firewall_theirs) | list }}"
 __firewall_ours: "{{ __firewall_former | reject('in', __firewall_theirs) | list }}"
