@@ -68,9 +68,19 @@ TEST_CASE("no value of the application's is in a bundle's logs") {
                         "[7] DETAIL:  Failing row contains (4111, null).\n"
                         "[7] CONTEXT:  COPY cards, line 1: \"4111\"\n"
                         "[7] STATEMENT:  INSERT INTO cards VALUES (4111)\n"
+                        "[7] ERROR:  malformed array literal: \"4111\"\n"
+                        "[7] ERROR:  value \"4111 in block 1\" is out of range\n"
+                        "[7] DETAIL:  Token \"x4111\" is invalid.\n"
+                        "[7] ERROR:  Miller has no money\n"
+                        "[7] HINT:  Call Miller\n"
+                        "[7] CONTEXT:  PL/pgSQL function pay() line 3 at RAISE\n"
+                        "[7] ERROR:  invalid page in block 7 of relation base/5/16384\n"
                         "[8] PANIC:  could not write to file \"pg_wal/x\": No space left\n"}}));
   const auto text = packer.tar({"--extract", "--gzip", "--to-stdout"});
   CHECK_FALSE(contains(text, "4111"));
+  CHECK_FALSE(contains(text, "Miller"));
+  CHECK(contains(text, "ERROR:  malformed array literal[removed]"));
+  CHECK(contains(text, "invalid page in block 7 of relation base/5/16384"));
   CHECK(contains(text, "duration: 1003.1 ms  statement: [removed]"));
   CHECK(contains(text, "\"pg_wal/x\": No space left"));
 }

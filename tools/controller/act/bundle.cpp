@@ -1,13 +1,15 @@
 #include "controller/act/bundle.hpp"
 
 #include <fcntl.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <stdlib.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <sstream>
 #include <system_error>
 
@@ -61,25 +63,52 @@ std::string clean(const std::string& content, std::span<const model::Secret> sec
   return model::document_without_secret_shapes(document).dump(2, ' ', false, replace) + "\n";
 }
 
-// Statements and the errors about them quote the application's rows. The further lines of an entry
-// are indented.
+// npos if the line has none of them.
+std::size_t end_of_first(const std::string& line, std::initializer_list<std::string_view> leads) {
+  auto end = std::string::npos;
+  for (const auto lead : leads)
+    if (const auto at = line.find(lead); at != std::string::npos)
+      end = std::min(end, at + lead.size());
+  return end;
+}
+
+// A statement, and any error that it causes, may quote the application's rows. So an error ends
+// before its first name or number, unless it is known to be about files. The further lines of an
+// entry are indented.
+std::size_t harmless_length(const std::string& line) {
+  if (line.starts_with(' ')) return 1;
+  if (line.contains("CONTEXT:  WAL redo ")) return std::string::npos;
+  const auto error =
+      end_of_first(line, {"ERROR:  ", "WARNING:  ", "NOTICE:  ", "DETAIL:  ", "HINT:  "});
+  const auto statement =
+      end_of_first(line, {"statement: ", "STATEMENT:  ", "QUERY:  ", " execute ", " parse ",
+                          " bind ", " plan:", "CONTEXT:  ", "arameters: "});
+  const auto of_files =
+      end_of_first(line, {" file \"", " directory \"", " block ", " WAL segment "});
+  const auto value = line.find_first_of("\"'(:0123456789", error);
+  return of_files != std::string::npos && of_files - 1 <= value ? statement
+                                                                : std::min(statement, value);
+}
+
+// The application writes all words of a RAISE, which only the entry's last line tells.
 std::string without_statements(const std::string& log) {
-  constexpr auto kLeads = std::to_array<std::string_view>(
-      {"statement: ", "STATEMENT:  ", "QUERY:  ", " execute ", " parse ", " bind ",
-       " plan:", "CONTEXT:  ", "DETAIL:  Key ", "DETAIL:  Process ", "arameters: ", "row contains ",
-       "invalid input ", "at or near "});
-  std::string text;
-  std::istringstream lines(log);
-  for (std::string line; std::getline(lines, line);) {
-    auto kept = line.starts_with(' ') ? 1 : std::string::npos;
-    for (const auto lead : kLeads)
-      if (const auto at = line.find(lead); at != std::string::npos)
-        kept = std::min(kept, at + lead.size());
-    if (kept != std::string::npos && !line.contains("CONTEXT:  WAL redo "))
-      line.replace(kept, line.size(), model::kScrubbed);
-    text += line + "\n";
+  std::vector<std::string> lines;
+  std::size_t entry = 0;
+  const auto cut = [](std::string& line, std::size_t kept) {
+    if (kept != std::string::npos) line.replace(kept, line.size(), model::kScrubbed);
+  };
+  std::istringstream text(log);
+  for (std::string line; std::getline(text, line);) {
+    if (end_of_first(line, {"ERROR:  ", "WARNING:  ", "NOTICE:  ", "INFO:  ", "LOG:  "}) !=
+        std::string::npos)
+      entry = lines.size();
+    if (line.contains("CONTEXT:  ") && line.ends_with(" at RAISE"))
+      for (auto& earlier : lines | std::views::drop(entry))
+        cut(earlier, end_of_first(earlier, {":  "}));
+    cut(line, harmless_length(line));
+    lines.push_back(line);
   }
-  return text;
+  return fmt::format("{}\n", fmt::join(lines, "\n"));
 }
 
 model::Result<void> lay_out(const fs::path& root, const std::vector<BundleFile>& files,
