@@ -1,6 +1,8 @@
 """A run stops for exactly the connected clients that the real ports would refuse afterwards, and its advice keeps them."""
 import json
+import os
 import re
+import signal
 import subprocess
 from contextlib import closing
 from pathlib import Path
@@ -78,3 +80,16 @@ def test_a_new_password_of_an_idle_pooled_client(alone):
         said = objection(alone, {"users": users})
     assert f"bob in shop from {CLIENT} at port 6432" in said and "put the password of bob back" in said
     assert PASSWORD not in said and "another password" not in said and "SCRAM" not in said
+
+
+def test_a_server_that_does_not_answer_may_have_clients(alone):
+    alone.configure()
+    with closing(alone.connect(CLIENT, 5432, "ann", **CLEAR)):
+        backend = alone.sql("SELECT pid FROM pg_stat_activity WHERE usename = 'ann'").split()[0]
+        postmaster = int(Path(f"/proc/{backend}/stat").read_text().rpartition(")")[2].split()[1])
+        os.kill(postmaster, signal.SIGSTOP)
+        try:
+            said, without_a_change = objection(alone, {"tls": "required"}), objection(alone, {})
+        finally:
+            os.kill(postmaster, signal.SIGCONT)
+    assert "changes pgmahout_tls, and PostgreSQL on" in said and "pgmahout_shut_out_clients=true" in said and not without_a_change

@@ -38,7 +38,7 @@ def test_a_run_spares_a_client_that_only_the_users_rule_admits(pgmahout, tmp_pat
     done = played(pgmahout, tmp_path, [])
     said = " ".join(done.stdout.split())
     assert done.returncode != 0 and "app in app from 10.9.0.7" in said and "10.9.0.0/16" in said.partition("to keep them")[2], said[-900:]
-    assert "Geheim1" not in said
+    assert "Geheim1" not in said and "(as before)" in said
 
 
 def test_a_run_that_keeps_the_rule_goes_on(pgmahout, tmp_path):

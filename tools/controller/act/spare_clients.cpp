@@ -50,8 +50,16 @@ std::vector<KeptSetting> kept_ports(const Cluster& now) {
       {port("pgpool", now.pgpool.port), [&](Cluster& to) { to.pgpool.port = now.pgpool.port; }}};
 }
 
+// The nodes do not tell the options of these methods, which may hold a secret.
+Cluster without_secret_options(Cluster cluster) {
+  for (auto* rules : {&cluster.postgresql.hba_rules, &cluster.pgpool.hba_rules})
+    for (auto& rule : *rules)
+      if (rule.method == "ldap" || rule.method == "radius") rule.options = "(as before)";
+  return cluster;
+}
+
 std::vector<KeptSetting> kept_rules(const Cluster& now, const std::vector<std::string>& pooled) {
-  const auto stored = model::to_json(now);
+  const auto stored = model::to_json(without_secret_options(now));
   const auto or_own = [&](const std::vector<std::string>& networks) {
     return with_commas(networks.empty() ? now.networks() : networks);
   };
@@ -62,7 +70,11 @@ std::vector<KeptSetting> kept_rules(const Cluster& now, const std::vector<std::s
              to.postgresql.superuser_from_network = now.postgresql.superuser_from_network;
            }},
           {"pgmahout_pgbouncer_users: " + with_commas(pooled),
-           [](Cluster& to) { to.pooler.admits_all = true; }},
+           [&](Cluster& to) {
+             if (!now.pooler.wanted || to.pooler.admits_all) return;
+             to.pooler.users = pooled;
+             to.pooler.admits_all = now.pooler.admits_all;
+           }},
           {"pgmahout_pgpool_networks: " + or_own(now.pgpool.networks),
            [&](Cluster& to) {
              to.pgpool.networks = now.pgpool.networks;
@@ -105,16 +117,23 @@ class ClientsJudge {
     return clients;
   }
 
-  [[nodiscard]] std::set<ConnectedClient> with_new_password(const Cluster& wanted) const {
+  // Of the users that are connected, or may be.
+  [[nodiscard]] std::set<std::string> new_passwords(const Cluster& wanted) const {
     std::set<std::string> names;
     for (const auto& user : wanted.postgresql.users) {
       const auto role = connected_.roles.find(user.name);
       if (role != connected_.roles.end() && !role->second.verifier.empty() &&
           !user.password.empty() &&
-          std::ranges::contains(connected_.clients, user.name, &ConnectedClient::user) &&
+          (!connected_.silent.empty() ||
+           std::ranges::contains(connected_.clients, user.name, &ConnectedClient::user)) &&
           !model::is_password_of(user.name, role->second.verifier, user.password))
         names.insert(user.name);
     }
+    return names;
+  }
+
+  [[nodiscard]] std::set<ConnectedClient> with_new_password(const Cluster& wanted) const {
+    const auto names = new_passwords(wanted);
     auto clients = connected_.clients;
     std::erase_if(clients, [&](const ConnectedClient& each) {
       return !names.contains(each.user) ||
@@ -124,14 +143,25 @@ class ClientsJudge {
     return clients;
   }
 
+  // Each of these may shut out a client that nobody names.
+  [[nodiscard]] std::vector<std::string> changed_settings(const Cluster& wanted) const {
+    const auto pooled = pooled_users(wanted);
+    const auto described = model::to_json(without_secret_options(wanted));
+    std::vector<std::string> names;
+    for (const auto& each : all_kept(pooled)) {
+      Cluster tried = wanted;
+      each.apply(tried);
+      if (model::to_json(without_secret_options(tried)) != described)
+        names.push_back(each.line.substr(0, each.line.find(':')));
+    }
+    for (const auto& user : new_passwords(wanted)) names.push_back("the password of " + user);
+    return names;
+  }
+
   // With all settings as they are, nobody is shut out. Those without which that still holds go.
   [[nodiscard]] std::vector<std::string> lines_that_keep(const Cluster& wanted) const {
-    auto pooled = wanted.pooler.users;
-    for (const auto& client : connected_.clients)
-      if (client.at == ConnectedClient::At::pooler && !std::ranges::contains(pooled, client.user))
-        pooled.push_back(client.user);
-    auto kept = kept_ports(running_.cluster());
-    kept.append_range(kept_rules(running_.cluster(), pooled));
+    const auto pooled = pooled_users(wanted);
+    auto kept = all_kept(pooled);
     for (auto at = kept.size(); at-- > 0;) {
       Cluster tried = wanted;
       for (const auto& each : kept)
@@ -157,6 +187,23 @@ class ClientsJudge {
   }
 
  private:
+  [[nodiscard]] std::vector<std::string> pooled_users(const Cluster& wanted) const {
+    auto users =
+        connected_.silent.empty() ? std::vector<std::string>{} : running_.cluster().pooler.users;
+    for (const auto& client : connected_.clients)
+      if (client.at == ConnectedClient::At::pooler) users.push_back(client.user);
+    auto pooled = wanted.pooler.users;
+    for (const auto& user : users)
+      if (!std::ranges::contains(pooled, user)) pooled.push_back(user);
+    return pooled;
+  }
+
+  [[nodiscard]] std::vector<KeptSetting> all_kept(const std::vector<std::string>& pooled) const {
+    auto kept = kept_ports(running_.cluster());
+    kept.append_range(kept_rules(running_.cluster(), pooled));
+    return kept;
+  }
+
   [[nodiscard]] std::vector<std::string> groups_of(const ConnectedClient& client) const {
     const auto role = connected_.roles.find(client.user);
     return role == connected_.roles.end() ? std::vector{client.user} : role->second.groups;
@@ -166,12 +213,26 @@ class ClientsJudge {
   const model::ConnectedClients& connected_;
 };
 
+constexpr const char* kGoAhead = "To go ahead, add -e pgmahout_shut_out_clients=true";
+
+model::Result<void> check_unknown_clients_stay(const ClientsJudge& judge, const Cluster& wanted,
+                                               const std::vector<std::string>& silent) {
+  if (silent.empty()) return {};
+  const auto changed = judge.changed_settings(wanted);
+  if (changed.empty()) return {};
+  return std::unexpected(model::Error{
+      .kind = model::ErrorKind::refused,
+      .what = fmt::format("this run changes {}, and {} does not tell who is connected",
+                          with_commas(changed), with_commas(silent)),
+      .hint = fmt::format("run it again when that answers, or without that change. {}", kGoAhead)});
+}
+
 }  // namespace
 
 model::Result<void> check_clients_stay(const Cluster& running, const Cluster& wanted,
                                        const model::ConnectedClients& connected) {
   constexpr std::size_t kMostNamed = 10;
-  if (connected.clients.empty()) return {};
+  if (connected.clients.empty() && connected.silent.empty()) return {};
   const ClientsJudge judge(running, connected);
   auto clients = judge.shut_out_by(wanted);
   std::vector<std::string> remedies;
@@ -183,7 +244,7 @@ model::Result<void> check_clients_stay(const Cluster& running, const Cluster& wa
         !std::ranges::contains(remedies, remedy))
       remedies.push_back(std::move(remedy));
   }
-  if (clients.empty()) return {};
+  if (clients.empty()) return check_unknown_clients_stay(judge, wanted, connected.silent);
   std::vector<std::string> names;
   for (const auto& client : clients | std::views::take(kMostNamed))
     names.push_back(judge.in_words(client));
@@ -193,8 +254,7 @@ model::Result<void> check_clients_stay(const Cluster& running, const Cluster& wa
       .kind = model::ErrorKind::refused,
       .what = fmt::format("these clients are connected, and could not log in after this run: {}",
                           fmt::join(names, "; ")),
-      .hint = fmt::format("to keep them, {}. To go ahead, add -e pgmahout_shut_out_clients=true",
-                          fmt::join(remedies, " and "))});
+      .hint = fmt::format("to keep them, {}. {}", fmt::join(remedies, " and "), kGoAhead)});
 }
 
 }  // namespace pgmahout::act

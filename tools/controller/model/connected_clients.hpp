@@ -34,6 +34,7 @@ struct ConnectedRole {
 struct ConnectedClients {
   std::set<ConnectedClient> clients;
   std::map<std::string, ConnectedRole> roles;
+  std::vector<std::string> silent;  ///< programs that have connections, and do not tell whose
 };
 
 }  // namespace pgmahout::model

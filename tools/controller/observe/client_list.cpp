@@ -34,6 +34,7 @@ class ClientList {
     if (line.starts_with("role ")) read_role(model::parse_json(rest));
     if (line.starts_with("pooled\t")) read_pooled(rest);
     if (line.starts_with("socket ")) read_socket(rest);
+    if (line.starts_with("silent ")) found_.silent.push_back(rest.substr(1));
   }
 
   // Pgpool-II does not tell which of its clients has which session.
