@@ -18,6 +18,7 @@
         adoption_address: "{{ cluster_facts_result.msg.hosts[cluster_state_adopted].node.address }}"
         adoption_cluster: "{{ cluster_facts_result.msg.cluster }}"
         adoption_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
+        adoption_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"
         adoption_addresses: >-
           {{ cluster_facts_result.msg.hosts.values() | map(attribute='node.address') | list + ['127.0.0.1', '::1'] }}
       when: cluster_state_adopted | default('') | length > 0

@@ -97,13 +97,14 @@ ansible_ssh_common_args: "-o UserKnownHostsFile={{{{ pgmahout_known_hosts_file }
 pgmahout_known_hosts_file: {state}/known_hosts
 """
 PARAMETERS = "select name, current_setting(name) from pg_settings where context <> 'internal' order by name"
+OF_TLS = {"ssl", "ssl_cert_file", "ssl_key_file"}
 # Parameters that every cluster node gets, and those that follow from them.
 CHANGED = {"archive_command", "archive_mode", "cluster_name", "listen_addresses", "log_replication_commands",
            "max_connections", "max_slot_wal_keep_size", "password_encryption", "recovery_target_timeline",
            "restart_after_crash", "restore_command", "synchronous_standby_names", "tcp_keepalives_count",
            "tcp_keepalives_idle", "tcp_keepalives_interval", "tcp_user_timeout", "wal_log_hints",
            "wal_receiver_status_interval", "wal_receiver_timeout", "wal_retrieve_retry_interval", "wal_sender_timeout",
-           "primary_conninfo", "primary_slot_name", "shared_preload_libraries", "wal_compression"}
+           "primary_conninfo", "primary_slot_name", "shared_preload_libraries", "wal_compression", *OF_TLS}
 
 
 class Adoption:
@@ -163,7 +164,7 @@ class Adoption:
         assert done.returncode == 0, f"init ended with {done.returncode}: {done.stdout}"
         assert "untold: can connect" in done.stdout and LEDGER_PASSWORD not in done.stdout, "it told the wrong things"
         (mine / "group_vars/postgres/lab.yml").write_text(LAB_ACCESS.format(state=state), "utf-8")
-        assert "9999: this system's Pgpool-II has a security hole" in done.stdout, "it did not close Pgpool-II"
+        assert "9999: Pgpool-II cannot verify" in done.stdout, "it did not close Pgpool-II"
         (mine / "group_vars/postgres/zz_open.yml").write_text('pgmahout_pgpool_networks: ""\n', "utf-8")
         os.environ["ANSIBLE_VAULT_PASSWORD_FILE"] = str(mine / ".vault-password")
         self.cluster.inventory = mine
@@ -177,7 +178,7 @@ class Adoption:
         gap = receipts.read(notes).longest().seconds
         print(f"      longest pause {gap:.2f} s", flush=True)
         assert not receipts.read(notes).errors and self.lost(notes) == 0, "the client has noticed"
-        assert self.live() == self.parameters, "its parameters changed before the restart"
+        assert {name for name, _ in self.live().items() ^ self.parameters.items()} <= OF_TLS, "its parameters changed before the restart"
 
     def becomes_the_cluster(self) -> None:
         """One restart; the client is at its old address and port again."""
@@ -201,7 +202,8 @@ class Adoption:
         assert any(line.split()[:4] == ["15", "other", "5433", "online"] for line in beside), f"now there is {beside}"
         for role, password, port in (("old", "Old-password-1", "9999"), ("untold", "Nobody-tells-it-1", "5432")):
             host = self.cluster.vip if port == "9999" else "10.0.0.181"
-            done = run(*self.cluster.argv("run", "--", "env", f"PGPASSWORD={password}", "psql", "-XAtwc", "select 1",
+            done = run(*self.cluster.argv("run", "--", "env", f"PGPASSWORD={password}", f"PGSSLMODE={'require' if port == '9999' else 'disable'}",
+                                          "psql", "-XAtwc", "select 1",
                                           "-h", host, "-p", port, "-U", role, "-d", "ledger"))
             assert done.stdout.strip() == "1", f"{role} cannot log in: {done.stdout}"
 
@@ -211,7 +213,7 @@ class Adoption:
         slots = self.cluster.sql("postgres1", "select slot_name from pg_replication_slots order by 1").split()
         assert slots == ["postgres2", "postgres3"], f"the slots are {slots}"
         ways = {self.cluster.sql(host, "show primary_conninfo").replace(host, "") for host in slots}
-        assert len(ways) == 1, f"they follow in two ways: {ways}"
+        assert len(ways) == 1 and "sslmode=verify-full" in ways.pop(), "they follow in two ways, or verify nothing"
 
     def is_whole(self) -> None:
         """As any other cluster."""

@@ -111,7 +111,10 @@ def test_a_second_site_shares_the_secrets_and_is_named_by_the_first(place):
     place.init("north", *NEEDED, "--stack", "patroni")
     for other in (("--pg-version", "16"), ("--stack", "pgpool")):
         assert "must have the first one's" in place.init("south", *south, *other, code=USAGE).stderr
+    rules = [{"type": "host", "database": "all", "user": "intern", "address": "all", "method": "reject"}]
+    (place.path / "north/group_vars/postgres/rules.yml").write_text(json.dumps({"pgmahout_postgresql_hba": rules}))
     place.init("south", *south)
+    assert place.hosts("south", "north/.vault-password")[0]["postgres1"]["pgmahout_postgresql_hba"] == rules
     assert place.hosts("south", "north/.vault-password")[0]["postgres1"]["pgmahout_stack"] == "patroni"
     password = "north/.vault-password"
     assert place.secrets("south", password) == place.secrets("north", password)

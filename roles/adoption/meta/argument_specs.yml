@@ -30,6 +30,12 @@ argument_specs:
         elements: str
         required: true
         description: Addresses from which the cluster's database roles may connect.
+      adoption_manifest:
+        type: list
+        elements: dict
+        default: []
+        no_log: false
+        description: The node's files as C(pgmahout render --json) lists them.
       adoption_os_user:
         type: str
         default: postgres

@@ -56,7 +56,9 @@ __adoption_conninfo: >-
   user='{{ __adoption_postgresql.replication_user | replace(__adoption_backslash, __adoption_backslash * 2)
   | replace("'", __adoption_backslash ~ "'") }}'
   passfile='{{ adoption_layout.postgres_home }}/.pgpass' application_name='{{ inventory_hostname }}'
-  connect_timeout=5 keepalives=1 keepalives_idle=5 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000
+  connect_timeout=5 keepalives=1 keepalives_idle=5 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=10000{{
+  " sslmode=verify-full sslrootcert='/etc/pgmahout/tls/ca.crt'"
+  if adoption_cluster.tls | default('') == 'required' else '' }}
 __adoption_backslash: '\' # Ansible releases differ in how they read a backslash in an expression
 __adoption_way_to_primary:
   destination: "{{ __adoption_postgresql.data_directory }}/postgresql.auto.conf"
@@ -72,6 +74,7 @@ __adoption_roles:
   - {database: all, name: "{{ __adoption_superuser }}"}
   - {database: all, name: "{{ adoption_cluster.pgpool.user }}"}
   - {database: replication, name: "{{ __adoption_postgresql.replication_user }}"}
+__adoption_certificate: /etc/pgmahout/tls/postgresql.pem
 __adoption_mark: "# {mark} of what pgmahout adds until its own files are in place"
 # These rules come first and name only our roles, so they do not affect any other client.
 __adoption_access: |-

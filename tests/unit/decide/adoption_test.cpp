@@ -104,14 +104,14 @@ TEST_CASE("roles keep their passwords, and roles that Pgpool-II cannot authentic
   const auto without = decide::adopt(server(), request);
   REQUIRE(without.postgresql.users.size() == 1);
   CHECK(without.postgresql.users[0].password_hash == md5());
-  REQUIRE(without.notes.size() == 1);
+  REQUIRE(without.notes.size() == 2);
   CHECK(without.notes[0].starts_with("new: "));
   CHECK(decide::roles_without_hash(server()).size() == 1);
   request.passwords["new"] = model::Secret("right");
   const auto with = decide::adopt(server(), request);
   REQUIRE(with.postgresql.users.size() == 2);
   CHECK(with.postgresql.users[1].password == model::Secret("right"));
-  CHECK(with.notes.empty());
+  CHECK(with.notes.size() == 1);
 }
 
 TEST_CASE("the cluster's own roles take no name that is in use") {
@@ -133,7 +133,7 @@ TEST_CASE("Pgpool-II gets the rules that it knows") {
   REQUIRE(rules.size() == 2);
   CHECK(rules[0].method == "reject");
   CHECK(rules[1].method == "scram-sha-256");
-  CHECK(decide::adopt(found, kPlain).notes.size() == 2);
+  CHECK(decide::adopt(found, kPlain).notes.size() == 3);
 }
 
 TEST_CASE("packages of extensions are kept, and the rest is named") {
@@ -145,8 +145,23 @@ TEST_CASE("packages of extensions are kept, and the rest is named") {
   found.pgpool_runs = true;
   const auto adopted = decide::adopt(found, kPlain);
   CHECK(adopted.packages == std::vector<std::string>{"postgresql-15-ip4r"});
-  REQUIRE(adopted.notes.size() == 3);
-  CHECK(contains(adopted.notes[0], "/opt/own.so"));
-  CHECK(contains(adopted.notes[1], "closed"));
-  CHECK(contains(adopted.notes[2], "Pgpool-II"));
+  REQUIRE(adopted.notes.size() == 4);
+  CHECK(contains(adopted.notes[1], "/opt/own.so"));
+  CHECK(contains(adopted.notes[2], "closed"));
+  CHECK(contains(adopted.notes[3], "Pgpool-II"));
+}
+
+TEST_CASE("only a certificate of the user's own keeps the nodes from verifying each other") {
+  FoundServer found = server();
+  found.parameters["ssl"] = {"on", true};
+  found.parameters["ssl_cert_file"] = {"/etc/ssl/certs/ssl-cert-snakeoil.pem", true};
+  const auto usual = decide::adopt(found, kPlain);
+  CHECK_FALSE(usual.keeps_certificate);
+  CHECK_FALSE(usual.postgresql.settings.contains("ssl_cert_file"));
+  CHECK(usual.postgresql.hba_rules.back().type == "hostnossl");
+  found.parameters["ssl_cert_file"].value = "/etc/ssl/db.example.org.pem";
+  const auto own = decide::adopt(found, kPlain);
+  CHECK(own.keeps_certificate);
+  CHECK(own.postgresql.settings.contains("ssl_cert_file"));
+  CHECK(own.postgresql.hba_rules.size() == found.rules.size());
 }

@@ -47,6 +47,7 @@ TEST_CASE("how clients connect, without any password") {
                                    .interval_seconds = 2,
                                    .count = 3,
                                    .unanswered_ms = 10000};
+  cluster.tls.mode = model::TlsMode::off;
   auto text = report::connection_text(cluster, timers);
   CHECK(text.psql ==
         "psql \"host=10.0.0.9 port=9999 dbname=postgres user=postgres connect_timeout=10 "
@@ -76,6 +77,11 @@ TEST_CASE("how clients connect, without any password") {
   CHECK(contains(text.psql, "user='a b'"));
   CHECK(contains(text.npgsql, "Username='a b';"));
   CHECK(text.go == "postgres://a%20b@[fd00::9]:9999/x%2Fy?connect_timeout=10");
+  cluster.tls.mode = model::TlsMode::offered;
+  text = report::connection_text(cluster, timers);
+  for (const auto& words : {text.psql, text.uri, text.jdbc, text.go, text.asyncpg})
+    CHECK(contains(words, "sslmode=require"));
+  CHECK(contains(text.node, "sslmode=no-verify"));
   cluster.tls.authorities = "a CA";
   text = report::connection_text(cluster, timers);
   for (const auto& words : {text.psql, text.uri, text.jdbc, text.npgsql, text.go, text.node,

@@ -128,6 +128,35 @@ void add_users(const FoundServer& found, const AdoptionRequest& request,
                             "Pgpool-II, add the password to pgmahout_users");
 }
 
+// Debian makes a certificate for each host, which no client can verify through a failover.
+bool has_own_certificate(const FoundServer& found) {
+  return value_of(found, "ssl") == "on" &&
+         value_of(found, "ssl_cert_file") != "/etc/ssl/certs/ssl-cert-snakeoil.pem";
+}
+
+// With required TLS a rule "host" admits only clients that encrypt, so it gets a twin.
+void add_tls(const FoundServer& found, model::AdoptedServer& adopted) {
+  adopted.keeps_certificate = has_own_certificate(found);
+  if (adopted.keeps_certificate) {
+    adopted.notes.emplace_back(
+        "the server keeps its certificate, so the nodes cannot verify each other: give each host "
+        "one in pgmahout_tls_certificate, and set pgmahout_tls: required");
+    return;
+  }
+  for (const char* name : {"ssl", "ssl_cert_file", "ssl_key_file"})
+    adopted.postgresql.settings.erase(name);
+  adopted.notes.emplace_back(
+      "the server gets a certificate of the cluster's CA; clients may still log in without TLS, "
+      "until you remove the rules of type hostnossl");
+  auto& rules = adopted.postgresql.hba_rules;
+  for (auto rule = rules.begin(); rule != rules.end(); ++rule)
+    if (rule->type == "host" && rule->method != "reject") {
+      auto twin = *rule;
+      twin.type = "hostnossl";
+      rule = rules.insert(std::next(rule), std::move(twin));
+    }
+}
+
 void add_rules(const FoundServer& found, model::AdoptedServer& adopted) {
   adopted.postgresql.hba_rules = found.rules;
   adopted.pool_rules = pool_rules(found);
@@ -325,6 +354,7 @@ model::AdoptedServer adopt(const FoundServer& found, const AdoptionRequest& requ
   add_limits(found, adopted);
   add_users(found, request, adopted);
   add_rules(found, adopted);
+  add_tls(found, adopted);
   add_changes(found, adopted);
   add_notes(found, adopted);
   return adopted;

@@ -25,6 +25,7 @@ struct AdoptedServer {
   Postgresql postgresql;
   std::string pgpool_user;
   int num_init_children = 0;  ///< 0: the default
+  bool keeps_certificate = false;
   std::vector<HbaRule> pool_rules;
   std::vector<std::string> packages;  ///< of its extensions
   std::vector<std::string> changes;   ///< parameters that the restart will change

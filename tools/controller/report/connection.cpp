@@ -9,6 +9,7 @@
 
 #include "controller/model/safe_text.hpp"
 #include "model/entrance.hpp"
+#include "model/lower_case.hpp"
 
 namespace pgmahout::report {
 
@@ -39,6 +40,13 @@ std::string path_in_url(const std::string& path) {
   return text;
 }
 
+bool has_tls(const model::Cluster& cluster) {
+  const auto given = model::with_lower_case_names(cluster.postgresql.settings);
+  return given.contains("ssl")
+             ? given.at("ssl") == "on"
+             : cluster.tls.mode != model::TlsMode::off && !given.contains("ssl_cert_file");
+}
+
 // For drivers without tcp_user_timeout. Nothing else ends their wait for a host that has gone.
 constexpr int kStatementSeconds = 60;
 constexpr const char* kMasked = "********";
@@ -54,7 +62,8 @@ class ClientRoute {
         hosts_(model::entrance_hosts(cluster)),
         port_(cluster.proxy.wanted ? cluster.proxy.write_port : cluster.pgpool.port),
         needs_primary_(cluster.proxy.wanted && login_.port == model::ClientPort::primary),
-        verifies_(cluster.has_verifiable_servers()) {
+        verifies_(cluster.has_verifiable_servers()),
+        only_encrypts_(!verifies_ && has_tls(cluster)) {
     constexpr std::int64_t kHeldLoginSeconds = 10;
     if (login_.port == model::ClientPort::read_only) port_ = cluster.proxy.read_port;
     if (login_.port != model::ClientPort::pooled) return;
@@ -77,6 +86,7 @@ class ClientRoute {
     if (has_password()) text += "password=" + keyword_value(password()) + " ";
     text += timer_parameters(' ');
     if (verifies_) text += " sslmode=verify-full sslrootcert=" + keyword_value(login_.ca_file);
+    if (only_encrypts_) text += " sslmode=require";
     return text + (needs_primary_ ? " target_session_attrs=read-write" : "");
   }
 
@@ -99,7 +109,8 @@ class ClientRoute {
         hosts(), port_, npgsql_value(login_.database), npgsql_value(login_.user),
         has_password() ? ";Password=" + npgsql_value(password()) : "", timers_.connect_seconds,
         kStatementSeconds,
-        verifies_ ? ";SSL Mode=VerifyFull;Root Certificate=" + npgsql_value(login_.ca_file) : "");
+        verifies_ ? ";SSL Mode=VerifyFull;Root Certificate=" + npgsql_value(login_.ca_file)
+                  : std::string(only_encrypts_ ? ";SSL Mode=Require" : ""));
   }
 
   // pgx would send libpq's keepalives to the server.
@@ -108,12 +119,13 @@ class ClientRoute {
                        verification('&'), only_primary());
   }
 
-  // Empty for a list of hosts, which node-postgres does not know.
+  // Empty for a list of hosts, which node-postgres does not know. Its "require" would verify.
   [[nodiscard]] std::string node() const {
     if (hosts_.size() > 1) return "";
     return fmt::format(R"({{connectionString: "postgres://{}{}", connectionTimeoutMillis: {}000, )"
                        "query_timeout: {}000, keepAlive: true}}",
-                       authority(), verification('?'), timers_.connect_seconds, kStatementSeconds);
+                       authority(), only_encrypts_ ? "?sslmode=no-verify" : verification('?'),
+                       timers_.connect_seconds, kStatementSeconds);
   }
 
   [[nodiscard]] std::string asyncpg() const {
@@ -133,7 +145,7 @@ class ClientRoute {
     add(true, "PGUSER", login_.user);
     add(has_password(), "PGPASSWORD", password());
     add(true, "PGCONNECT_TIMEOUT", std::to_string(timers_.connect_seconds));
-    add(verifies_, "PGSSLMODE", "verify-full");
+    add(verifies_ || only_encrypts_, "PGSSLMODE", verifies_ ? "verify-full" : "require");
     add(verifies_, "PGSSLROOTCERT", login_.ca_file);
     add(needs_primary_, "PGTARGETSESSIONATTRS", "read-write");
     return text + "DATABASE_URL=" + model::shell_word(libpq_url(""));
@@ -173,7 +185,7 @@ class ClientRoute {
 
   // libpq and JDBC have the same names for these.
   [[nodiscard]] std::string verification(char first) const {
-    if (!verifies_) return "";
+    if (!verifies_) return only_encrypts_ ? fmt::format("{}sslmode=require", first) : "";
     return fmt::format("{}sslmode=verify-full&sslrootcert={}", first, path_in_url(login_.ca_file));
   }
 
@@ -187,6 +199,7 @@ class ClientRoute {
   int port_;
   bool needs_primary_;
   bool verifies_;
+  bool only_encrypts_;  ///< the servers have certificates of no CA that we know
 };
 
 struct DriverSyntax {

@@ -39,7 +39,7 @@ std::string closed_ports_text(const model::MadeInventory& made) {
   std::vector<std::string> lines;
   if (made.closes_pgpool)
     lines.insert(lines.end(),
-                 {"9999: this system's Pgpool-II has a security hole. To open it all the same,",
+                 {"9999: Pgpool-II cannot verify the servers. To open it all the same,",
                   "      name the clients' networks in pgmahout_pgpool_networks."});
   if (made.lacks_pooler)
     lines.insert(lines.end(),

@@ -14,8 +14,8 @@ namespace {
 
 // tests/docs compares the tested ones with the records of the suites.
 constexpr auto kPlatforms = std::to_array<Platform>({
-    {"debian12", "Debian 12", Maturity::tested, "15", "4.3", "1.18", false, true},
-    {"debian13", "Debian 13", Maturity::tested, "17", "4.6", "1.24", true, true},
+    {"debian12", "Debian 12", Maturity::tested, "15", "4.3", "1.18", false},
+    {"debian13", "Debian 13", Maturity::tested, "17", "4.6", "1.24", true},
     {"debian14", "Debian testing", Maturity::tested, "18", "4.7", "1.26", true},
     {"ubuntu22", "Ubuntu 22.04"},
     {"ubuntu24", "Ubuntu 24.04"},
@@ -70,7 +70,6 @@ Combination choose_combination(Combination wish) {
   if (const auto* platform = find_platform(wish.system); has_own_packages(platform, wish)) {
     wish.postgresql = platform->postgresql;
     wish.pgpool = platform->pgpool;
-    wish.pgpool_has_hole = platform->pgpool_has_hole && uses_pgpool(wish);
     wish.pgbouncer = platform->pgbouncer;
     return wish;
   }

@@ -23,8 +23,7 @@ struct Platform {
   std::string_view postgresql;  ///< of the system's own packages, if they are tested
   std::string_view pgpool;
   std::string_view pgbouncer;
-  bool has_patroni = false;      ///< of a version that works
-  bool pgpool_has_hole = false;  ///< a known one, which a client can reach
+  bool has_patroni = false;  ///< of a version that works
 };
 
 /// The system of nodes that do not all run the same one.
@@ -46,8 +45,7 @@ struct Combination {
   std::string postgresql;  ///< major version
   std::string pgpool;      ///< branch
   bool ipv6 = false;
-  bool pgpool_has_hole = false;  ///< as in Platform; pgdg has the newest releases
-  std::string pgbouncer;         ///< branch
+  std::string pgbouncer;  ///< branch
 };
 
 /// Completes a wish, whose system and PostgreSQL may be empty. The result is a tested combination

@@ -56,14 +56,6 @@ model::InstalledProgram pooler_of(const Target& target) {
   return {version_in(packages_of(target).pgbouncer), true};
 }
 
-bool pgpool_has_hole(const Target& target) {
-  const auto& hosts = hosts_of(target);
-  if (hosts.pgpool) return hosts.pgpool->has_hole;
-  if (hosts.running && model::applies(model::Stack::pgpool, *hosts.running))
-    return hosts.running->pgpool.is_for_nodes_only;
-  return packages_of(target).pgpool_has_hole;
-}
-
 bool has_parameter(const model::Cluster& cluster, const char* one, const char* other) {
   const auto given = model::with_lower_case_names(cluster.postgresql.settings);
   return given.contains(one) || given.contains(other);
@@ -104,11 +96,12 @@ void default_pgpool_version(Target& target) {
     version = version_in(packages_of(target).pgpool);
 }
 
-// Without HAProxy it is the only port.
+// Pgpool-II cannot verify the servers, and Debian's has a hole. Without HAProxy it is the only
+// port.
 void default_pgpool_networks(Target& target) {
   auto& cluster = *target.cluster;
-  cluster.pgpool.is_for_nodes_only = model::applies(model::Stack::pgpool, cluster) &&
-                                     cluster.proxy.wanted && pgpool_has_hole(target);
+  cluster.pgpool.is_for_nodes_only =
+      model::applies(model::Stack::pgpool, cluster) && cluster.proxy.wanted;
 }
 
 void set_pooler(Target& target, bool is_wanted) {

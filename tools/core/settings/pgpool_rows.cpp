@@ -161,8 +161,7 @@ constexpr std::array kPoolRows{
                                pgpool.networks =
                                    words_between_commas(pgpool.is_for_nodes_only ? "" : networks);
                              }},
-            .default_text =
-                "`none` while Pgpool-II has a known security hole and HAProxy runs, else empty",
+            .default_text = "`none` if HAProxy runs, else empty",
             .doc = "Networks whose clients may use Pgpool-II's port. none: only the nodes. Empty: "
                    "pgmahout_network, and the clients that pgmahout_pool_hba admits.",
             .derive = default_pgpool_networks,

@@ -117,7 +117,7 @@ std::string choices_text(const model::NewInventory& inventory) {
   if (adopted) {
     add(true, "repository", adopted->repository);
     add(true, "pgpool_version", yaml_text(adopted->pgpool_version));
-    add(true, "tls", "offered # as its access rules do");
+    add(adopted->keeps_certificate, "tls", "offered # the server has a certificate of its own");
   }
   add(inventory.profile != (is_asynchronous ? "balanced" : "fast"), "failover_profile",
       inventory.profile);

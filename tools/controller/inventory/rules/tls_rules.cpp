@@ -83,11 +83,18 @@ void required_can_be(const RuleContext& context) {
     return context.refuse(
         "required needs a certificate authority, so that the nodes can verify each other",
         "pgmahout passwords --new creates one; until then use offered");
+  // An adopted server gets its certificate before any node connects, and its standbys when they
+  // restart.
+  const bool is_being_adopted =
+      !cluster.adopt.empty() && std::ranges::all_of(cluster.nodes, [](const model::Node& node) {
+        return node.pgpool_certificate.empty();
+      });
   for (const auto& node : cluster.nodes) {
     if (cluster.tls.authority_key.empty() && node.given_certificate.empty())
       return context.refuse("there is no CA key to sign the certificate of " + node.name,
                             "set pgmahout_tls_ca_key, or pgmahout_tls_certificate for each host");
-    if (node.in_use && !model::is_signed_by(node.postgresql_certificate, cluster.tls.authorities))
+    if (node.in_use && (!is_being_adopted || node.name == cluster.adopt) &&
+        !model::is_signed_by(node.postgresql_certificate, cluster.tls.authorities))
       return context.refuse(
           fmt::format("the server on {} has no certificate of the authority yet", node.name),
           "run site.yml once with -e pgmahout_tls=offered, which installs it, then without");
