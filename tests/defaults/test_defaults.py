@@ -175,13 +175,17 @@ def test_backups_give_way_to_the_data(cluster):
     assert wait_for(lambda: fulls() == 1 and "deleted for lack of disk space" in status(cluster), HANGS), status(cluster)
     leave_free(20)
     assert wait_for(lambda: "none is left" in status(cluster), HANGS), status(cluster)
+    leave_free(100)  # 50 MB are the data's, and the backup that went took 67.
     assert "too little for the data" in " ".join(pgmahout(cluster, "backup").said.split())
-    leave_free(60)  # The next backup takes 70 MB, which nobody knows before it has tried.
-    assert pgmahout(cluster, "backup").code != 0
+    cluster.on("postgres2", "sh", "-ec", "rm $(find /var/lib/pgmahout -name backup_outgrown)")  # as before the first backup
+    leave_free(60)
+    assert "too little for the data" in " ".join(pgmahout(cluster, "backup").said.split())
     assert wait_for(lambda: not cluster.on("postgres2", "find", "/mnt/small/backups", "-path", "*/backup/*F/*"), HANGS)
-    assert "too little for the data" in " ".join(pgmahout(cluster, "backup").said.split())
+    ended = pgmahout(cluster, "backup")
+    assert "too little for the data" in " ".join(ended.said.split()) and not cluster.on("postgres2", "find", "/mnt/small/backups", "-name", "*F")
     ask(cluster, at(cluster, 5000), "DROP TABLE noise")
     leave_free(300)
+    assert not cluster.try_on("postgres2", "pgrep", "-f", "backup:[l]ocal")
     assert pgmahout(cluster, "backup").code == 0 and fulls() == 1
 
 

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cerrno>
+#include <csignal>
 
 #include "ports/local/child.hpp"
 #include "ports/local/process_work.hpp"
@@ -133,7 +134,11 @@ model::Result<ShellResult> LocalShell::run(const Target& target, const Command& 
   GracePeriod grace(*child, command, limit);
   // A daemon that the command left behind may keep the pipes open, so wait for the exit, not EOF.
   while (true) {
-    if (const auto status = exit_status(*child)) return exchange.finish(*status);
+    if (const auto status = exit_status(*child)) {
+      // The workers of a killed pgBackRest would go on writing, and keep its lock.
+      if (*status != 0 && command.is_long) kill(-child->pid, SIGKILL);
+      return exchange.finish(*status);
+    }
     if (!grace.may_go_on()) break;
     if (exchange.streams_closed())
       deadline.clock().sleep_for(Duration{2});

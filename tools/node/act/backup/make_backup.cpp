@@ -111,7 +111,9 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
   if (!done && order.primary != nullptr && context.cluster.repository_node() == nullptr &&
       done.error().what == ports::local::kOtherVersion)
     done = leave_to_primary(context, order);
-  if (!done) return std::unexpected(done.error());
+  // One that was ended for the data's sake does not know why.
+  if (!done)
+    return std::unexpected(check_room_for(context, backups, order.kind).error_or(done.error()));
   note_backup_fitted(context);
   const auto surveyed = survey_own(context, backups);
   if (!surveyed) context.log.warn("the WAL was not looked at: {}", to_string(surveyed.error()));

@@ -88,10 +88,12 @@ class RoomKeeper {
     const bool is_urgent = disk.free < disk.least();
     const auto own = to_string(*cluster);
     if ((is_urgent || !there->empty()) && remove_other_clusters(own)) return true;
-    if (const auto unfinished = unfinished_backups(own); is_urgent && !unfinished.empty())
+    if (const auto unfinished = unfinished_backups(own); is_urgent && !unfinished.empty()) {
+      note_outgrown(std::ranges::max(unfinished | std::views::transform(bytes_below)));
       return backups_.interrupt(*cluster, bounded.deadline).transform([&] {
-        return remove_outgrown(unfinished);
+        return remove_all(unfinished);
       });
+    }
     const auto step = decide::make_room(disk, *there, 0);
     if (step == decide::ForRoom::expire_oldest) {
       const auto fulls =
@@ -100,6 +102,8 @@ class RoomKeeper {
           .transform([] { return true; });
     }
     if (step != decide::ForRoom::delete_all) return false;
+    if (!there->empty())
+      note_outgrown(std::ranges::max(*there, {}, &model::StoredBackup::stored_bytes).stored_bytes);
     // pgBackRest keeps its last backup. It forgets those whose folders are gone.
     auto folders = folders_below(top_ / "backup" / own);
     for (const auto& version : folders_below(top_ / "archive" / own))
@@ -127,11 +131,9 @@ class RoomKeeper {
   }
 
   // Without its size the next backup would fill the disk just as far.
-  [[nodiscard]] bool remove_outgrown(const std::vector<fs::path>& unfinished) const {
-    const auto bytes = std::ranges::max(unfinished | std::views::transform(bytes_below));
-    const bool is_removed = remove_all(unfinished);
-    std::ignore = context_.store.write(kOutgrownRecord, std::to_string(bytes));
-    return is_removed;
+  void note_outgrown(std::uint64_t bytes) const {
+    if (const auto done = context_.store.write(kOutgrownRecord, std::to_string(bytes)); !done)
+      context_.log.warn("{}", to_string(done.error()));
   }
 
   static bool remove_all(const std::vector<fs::path>& folders) {

@@ -10,7 +10,7 @@ namespace pgmahout::decide {
 struct RepositoryDisk {
   std::uint64_t size = 0;  ///< what is used, and what postgres may still use
   std::uint64_t free = 0;
-  std::uint64_t outgrown = 0;  ///< the size at which the last backup had to be ended; 0: it was not
+  std::uint64_t outgrown = 0;  ///< the size of the last backup, if that had to be ended or deleted
 
   /// Below so much free space the history is shortened.
   [[nodiscard]] std::uint64_t wanted() const;
@@ -30,7 +30,7 @@ enum class ForRoom : std::uint8_t {
                                 std::uint64_t taken);
 
 /// Whether a backup fits that is as large as the last of its kind, and clearly larger than one that
-/// had to be ended.
+/// had to go.
 [[nodiscard]] bool has_room_for(const RepositoryDisk& disk, const model::StoredBackups& there,
                                 model::BackupKind kind);
 
