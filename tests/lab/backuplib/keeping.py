@@ -66,6 +66,10 @@ def keys_get_no_shell(story: Story) -> None:
                         (keeper.NAME, "pgmahout-backup /etc/pgmahout-backup/*/ssh_to_node postgres@10.0.0.181")):
         said = run(*cluster.argv("exec", host, "--", "sh", "-c", f"sudo -u {login} id")).stdout
         expect("may only be used for backups" in said, f"from {host}: {said}")
+    remove = f"sudo -u postgres /etc/pgmahout/ssh_to_backups -p 2222 pgmahout-backup@{keeper.ADDRESS} remove"
+    cluster.on(keeper.NAME, "sudo", "-u", "pgmahout-backup", "mkdir", "-p", "/srv/backups/pgmahout/archive/7/15-1")
+    expect("no folder of a cluster" in cluster.on("postgres1", "sh", "-c", f"{remove} archive 2>&1; {remove} archive/7"), "it removed all")
+    expect("7" not in cluster.on(keeper.NAME, "ls", "/srv/backups/pgmahout/archive").split(), "a former cluster stays")
     passphrase = cluster.on("postgres1", "sed", "-n", "s/^repo1-cipher-pass=//p", "/etc/pgmahout/pgbackrest.conf")
     found = cluster.try_on(keeper.NAME, "grep", "-rlsF", "-e", passphrase, "/etc", "/dev/shm", "/srv/backups")
     expect(not found, f"the passphrase lies in {found}")

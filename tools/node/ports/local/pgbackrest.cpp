@@ -99,6 +99,12 @@ std::string option_in(const std::string& options, const std::string& name) {
   return "";
 }
 
+std::vector<std::string> login_to_host(const std::string& options) {
+  return {option_in(options, "cmd-ssh"),         "-p",
+          option_in(options, "repo1-host-port"), "-l",
+          option_in(options, "repo1-host-user"), option_in(options, "repo1-host")};
+}
+
 }  // namespace
 
 // One stanza, pgBackRest's section for a cluster, per system identifier.
@@ -356,9 +362,7 @@ Command PgBackRest::backup_here(const model::SystemIdentifier& cluster,
 // duration of the backup.
 Command PgBackRest::backup_by_host(const model::SystemIdentifier& cluster, const BackupOrder& order,
                                    const std::string& options) const {
-  Command backup{.argv = {option_in(options, "cmd-ssh"), "-p",
-                          option_in(options, "repo1-host-port"), "-l",
-                          option_in(options, "repo1-host-user"), option_in(options, "repo1-host")}};
+  Command backup{.argv = login_to_host(options)};
   backup.input = option_in(options, "repo1-cipher-pass") + "\n";
   append(backup.argv, {"back-up", to_string(cluster), kind_of(order), place_.node});
   if (order.primary != nullptr) backup.argv.push_back(order.primary->name);
@@ -506,18 +510,23 @@ model::Result<void> PgBackRest::put(const std::string& file, const std::string& 
           deadline));
 }
 
+// pgBackRest removes nothing on another host.
 model::Result<void> PgBackRest::remove(const std::string& path, const Deadline& deadline) const {
-  return model::without_value(
-      run({.argv = {"pgbackrest", "--config=" + place_.options, "--recurse", "repo-rm", path},
-           .is_long = true},
-          deadline));
+  Command order{.argv = {"pgbackrest", "--config=" + place_.options, "--recurse", "repo-rm", path},
+                .is_long = true};
+  if (const auto options = read_file(place_.options).value_or("");
+      !option_in(options, "repo1-host").empty()) {
+    order.argv = login_to_host(options);
+    append(order.argv, {"remove", path});
+  }
+  return model::without_value(run(order, deadline));
 }
 
 std::optional<RemoteBackupRequest> question_in(std::string_view command) {
   constexpr auto kOfServer = std::to_array<std::string_view>({"backup", "check"});
-  constexpr auto kOfRepository = std::to_array<std::string_view>(
-      {"archive-get", "archive-push", "check", "info", "repo-get", "repo-ls", "repo-put", "repo-rm",
-       "restore", "stanza-create"});
+  constexpr auto kOfRepository =
+      std::to_array<std::string_view>({"archive-get", "archive-push", "check", "info", "repo-get",
+                                       "repo-ls", "repo-put", "restore", "stanza-create"});
   constexpr std::string_view kRole = ":remote";
   if (!command.starts_with("pgbackrest ") || !command.ends_with(kRole)) return std::nullopt;
   const auto digits_after = [&](std::string_view option) {
