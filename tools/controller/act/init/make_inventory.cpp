@@ -88,9 +88,10 @@ model::Errors read_back(const MakeInventory& request, const fs::path& written,
     for (const auto* lines : {&loaded->warnings, &loaded->notes})
       for (const auto& line : *lines)
         made.warnings.push_back(in_place(line, written, request.directory));
-  if (loaded && !request.inventory.system.empty()) {
+  const bool knows_system = !request.inventory.system.empty();
+  if (loaded && (knows_system || request.inventory.adopted)) {
     made.closes_pgpool = loaded->cluster.pgpool.is_for_nodes_only;
-    made.lacks_pooler = !loaded->cluster.pooler.wanted;
+    made.lacks_pooler = knows_system && !loaded->cluster.pooler.wanted;
   }
   return errors;
 }
