@@ -8,7 +8,7 @@
       - "{{ cluster_state_layout.postgresql_bin }}"
       - "{{ cluster_state_layout.postgresql_socket }}"
       - "{{ __cluster_state_running.postgresql.port }}"
-      - "{{ __cluster_state_running.postgresql.superuser }}"
+      - "{{ 'postgres' if cluster_state_probe.adopting else __cluster_state_running.postgresql.superuser }}"
       - /run/pgmahout-pooler
       - "{{ __cluster_state_running.pooler.port | default(0) }}"
     stdin: "{{ lookup('ansible.builtin.file', 'list_clients') }}"

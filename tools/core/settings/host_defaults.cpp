@@ -34,8 +34,11 @@ model::Combination with_version(const Target& target, model::Repository reposito
   return model::choose_combination(wish);
 }
 
+// Without pgdg the other programs are the system's, wherever its PostgreSQL comes from.
 model::Combination packages_of(const Target& target) {
-  return with_version(target, target.cluster->repository);
+  return target.cluster->repository == model::Repository::pgdg
+             ? with_version(target, model::Repository::pgdg)
+             : model::choose_combination(wish_of(target));
 }
 
 model::Version version_in(std::string_view text) {
