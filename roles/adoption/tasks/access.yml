@@ -60,31 +60,19 @@
       changed_when: true
 
 # The other nodes verify the server from their first copy on.
-- name: Give the server the cluster's certificate
+- name: Name the cluster's certificate in the server's own configuration
+  ansible.builtin.blockinfile:
+    path: "{{ adoption_layout.postgresql_conf }}/postgresql.conf"
+    marker: "{{ __adoption_mark }}"
+    block: |
+      ssl = on
+      ssl_cert_file = '{{ __adoption_certificate }}'
+      ssl_key_file = '{{ __adoption_certificate }}'
+  become: true
+  become_user: "{{ adoption_os_user }}"
+  vars:
+    ansible_remote_tmp: /tmp
   when: adoption_cluster.tls | default('') == 'required'
-  block:
-    - name: Install the certificate
-      pgmahout_place:
-        path: "{{ item.destination }}"
-        content: "{{ item.content | b64encode }}"
-        owner: root
-        group: "{{ item.group }}"
-        mode: "{{ item.mode }}"
-      loop: "{{ adoption_manifest | selectattr('destination', 'equalto', __adoption_certificate) | list }}"
-      no_log: true
-
-    - name: Name it in the server's own configuration
-      ansible.builtin.blockinfile:
-        path: "{{ adoption_layout.postgresql_conf }}/postgresql.conf"
-        marker: "{{ __adoption_mark }}"
-        block: |
-          ssl = on
-          ssl_cert_file = '{{ __adoption_certificate }}'
-          ssl_key_file = '{{ __adoption_certificate }}'
-      become: true
-      become_user: "{{ adoption_os_user }}"
-      vars:
-        ansible_remote_tmp: /tmp
 
 # Unconditional: an earlier run may have stopped between writing the files and the reload.
 - name: Reload the server's configuration

@@ -45,6 +45,19 @@
   ansible.builtin.include_tasks: machines.yml
   when: not ansible_check_mode
 
+- name: Install the certificates of the servers
+  pgmahout_place:
+    path: "{{ item.destination }}"
+    content: "{{ item.content | b64encode }}"
+    owner: root
+    group: "{{ item.group }}"
+    mode: "{{ item.mode }}"
+  loop: "{{ adoption_manifest | selectattr('destination', 'equalto', __adoption_certificate) | list }}"
+  no_log: true
+  when:
+    - not ansible_check_mode
+    - __adoption_is_here | bool or inventory_hostname in adoption_standbys
+
 - name: Grant access to the cluster's roles
   ansible.builtin.include_tasks: access.yml
   when:

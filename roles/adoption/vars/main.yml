@@ -92,6 +92,8 @@ __adoption_lost: >-
 __adoption_forgotten: >-
   {{ '' if __adoption_lost | length == 0 else ' The restart resets ' ~ __adoption_lost | join(', ')
   ~ ' (set on the server, but missing from pgmahout_postgresql_settings).' }}
-__adoption_files: "{{ adoption_manifest | selectattr('stage', 'equalto', 'postgresql') | list }}"
+__adoption_files: >-
+  {{ adoption_manifest | selectattr('stage', 'equalto', 'postgresql')
+  | rejectattr('destination', 'equalto', __adoption_certificate) | list }}
 __adoption_kept: "/var/backups/pgmahout/{{ adoption_layout.postgresql_conf | dirname | basename }}-{{
   adoption_layout.postgresql_conf | basename }}"

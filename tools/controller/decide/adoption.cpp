@@ -274,7 +274,7 @@ constexpr std::array<std::string_view, 36> kDecidedByUs{"allow_alter_system",
                                                         "recovery_min_apply_delay"};
 
 // Parameters that pgmahout would set differently than applications expect of this server.
-constexpr std::array<std::string_view, 18> kSuggestedByUs{"datestyle",
+constexpr std::array<std::string_view, 20> kSuggestedByUs{"datestyle",
                                                           "effective_cache_size",
                                                           "huge_pages",
                                                           "log_autovacuum_min_duration",
@@ -282,6 +282,8 @@ constexpr std::array<std::string_view, 18> kSuggestedByUs{"datestyle",
                                                           "log_destination",
                                                           "log_line_prefix",
                                                           "log_lock_waits",
+                                                          "log_min_duration_statement",
+                                                          "log_parameter_max_length",
                                                           "log_replication_commands",
                                                           "log_timezone",
                                                           "logging_collector",
