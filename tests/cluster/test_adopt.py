@@ -223,6 +223,7 @@ class Adoption:
 
     def survives_its_first_server(self) -> None:
         """Power loss of the server that was there first."""
+        self.cluster.ledger_options = ("--encrypted",)
         with self.writing(self.cluster.vip, 9999, "failover") as notes:
             self.cluster.lab("kill", "postgres1")
             down = time.monotonic()
