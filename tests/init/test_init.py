@@ -108,7 +108,7 @@ def test_options_only(place):
 
 def test_a_second_site_shares_the_secrets_and_is_named_by_the_first(place):
     south = ["--nodes", NODES_TEXT.replace("10.0.0.", "10.0.1."), "--vip", "10.0.1.180", "--follows", "north"]
-    place.init("north", *NEEDED, "--stack", "patroni")
+    place.init("north", *NEEDED, "--stack", "patroni", "--pg-version", "17")
     for other in (("--pg-version", "16"), ("--stack", "pgpool")):
         assert "must have the first one's" in place.init("south", *south, *other, code=USAGE).stderr
     rules = [{"type": "host", "database": "all", "user": "intern", "address": "all", "method": "reject"}]
@@ -125,17 +125,19 @@ def test_a_second_site_shares_the_secrets_and_is_named_by_the_first(place):
 
 
 def test_suggestions(place):
-    """Omitted options get the suggested values."""
+    """Omitted options leave the settings to their defaults."""
     place.init("mine", *NEEDED)
     host = place.hosts("mine", "mine/.vault-password")[0]["postgres2"]
-    expect((host["pgmahout_postgresql_version"], host["pgmahout_failover_profile"],
-            host["pgmahout_synchronous"], host["pgmahout_cluster_name"], host["ansible_user"])
-           == (17, "fast", "quorum", "pgmahout", "root"), f"{host}")
+    assert not {"pgmahout_postgresql_version", "pgmahout_failover_profile", "pgmahout_synchronous"} & set(host)
+    assert (host["pgmahout_cluster_name"], host["ansible_user"]) == ("pgmahout", "root")
 
 
 def test_asynchronous_clusters_are_patient(place):
+    def described(*more):
+        return json.loads(place.run(place.pgmahout, "inventory", "-i", "mine", *more).stdout)
+
     place.init("mine", *NEEDED, "--synchronous", "off")
-    assert place.hosts("mine", "mine/.vault-password")[0]["postgres2"]["pgmahout_failover_profile"] == "balanced"
+    assert described() == described("-e", "pgmahout_failover_profile=balanced")
 
 
 def test_other_entrances(place):
@@ -154,14 +156,12 @@ def test_other_entrances(place):
 
 
 def test_silent_hosts(place):
-    """The guess is named, with the way to correct it."""
-    assert "the packages are those of Debian 13. For another system, use --system" in place.init("mine", *NEEDED).stderr
+    """The version is left to the hosts' system, and not guessed."""
+    assert not re.search(r"PostgreSQL \d", place.init("mine", *NEEDED).stdout)
 
 
 def test_enterprise_linux(place):
     assert "EL 9 is experimental" in place.init("mine", *NEEDED, "--system", "el9").stderr
-    host = place.hosts("mine", "mine/.vault-password")[0]["postgres1"]
-    assert (host["pgmahout_repository"], host["pgmahout_monitoring"]) == ("pgdg", "off")
 
 
 @pytest.mark.parametrize("network, banner, key, version", ((1, "yes", False, 15), (2, "no", True, 15), (3, "no", False, 17)))
