@@ -34,10 +34,12 @@ model::Combination with_version(const Target& target, model::Repository reposito
   return model::choose_combination(wish);
 }
 
-// Without pgdg the other programs are the system's, wherever its PostgreSQL comes from.
+// Without pgdg the other programs are the system's, wherever its PostgreSQL comes from. An unknown
+// system is guessed from that version.
 model::Combination packages_of(const Target& target) {
-  return target.cluster->repository == model::Repository::pgdg
-             ? with_version(target, model::Repository::pgdg)
+  const auto repository = target.cluster->repository;
+  return repository == model::Repository::pgdg || hosts_of(target).system.empty()
+             ? with_version(target, repository)
              : model::choose_combination(wish_of(target));
 }
 
