@@ -16,7 +16,8 @@ inline constexpr const char* kFormerClusters = "former";
 
 [[nodiscard]] model::Result<void> mark_former_clusters(const Context& context);
 
-/// Removes those whose last moment is older than the retention. The present cluster needs a backup.
+/// Deletes a marked cluster's backups when the retention has passed. The present cluster needs a
+/// backup.
 [[nodiscard]] model::Result<void> expire_former_clusters(const Context& context);
 
 }  // namespace pgmahout::act

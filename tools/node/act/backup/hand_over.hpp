@@ -11,7 +11,7 @@ namespace pgmahout::act {
 /// Records where the backups lie on this node, for that day.
 [[nodiscard]] model::Result<void> note_own_repository(const Context& context);
 
-/// Those that could not be handed over go at the end of the retention, or when their disk is tight.
+/// Deletes the backups that stayed on this node, when their retention ends or their disk is tight.
 [[nodiscard]] model::Result<void> expire_left_repositories(const Context& context);
 
 }  // namespace pgmahout::act

@@ -111,7 +111,7 @@ model::Result<model::StoredBackup> make_backup(const Context& context, ports::Ba
   if (!done && order.primary != nullptr && context.cluster.repository_node() == nullptr &&
       done.error().what == ports::local::kOtherVersion)
     done = leave_to_primary(context, order);
-  // One that was ended for the data's sake does not know why.
+  // When RoomKeeper kills a backup, pgBackRest gives no reason, so the disk is asked.
   if (!done)
     return std::unexpected(check_room_for(context, backups, order.kind).error_or(done.error()));
   note_backup_fitted(context);
