@@ -149,7 +149,8 @@ model::Result<void> expire_left_repositories(const Context& context) {
   auto left = left_repositories(context);
   for (const auto& [directory, since] : std::map(left)) {
     const auto disk = disk_of(directory);
-    if (since >= kept_since && disk.free >= disk.wanted()) continue;
+    // The new repository may have no backup yet, so the limit is that for the last backup.
+    if (since >= kept_since && disk.free >= disk.least()) continue;
     const auto stays = is_in_use(context, directory);
     if (!stays) return std::unexpected(stays.error());
     if (!*stays) {

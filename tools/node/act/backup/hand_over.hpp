@@ -11,7 +11,7 @@ namespace pgmahout::act {
 /// Records where the backups lie on this node, for that day.
 [[nodiscard]] model::Result<void> note_own_repository(const Context& context);
 
-/// Deletes the backups that stayed on this node, when their retention ends or their disk is tight.
+/// Deletes the backups that stayed on this node, when their retention ends or the disk fills up.
 [[nodiscard]] model::Result<void> expire_left_repositories(const Context& context);
 
 }  // namespace pgmahout::act
