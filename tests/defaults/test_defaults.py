@@ -65,6 +65,10 @@ def is_restored(cluster, mark):
     assert ended.code == 0 and "written before the mistake" in ended.said, ended.said
 
 
+def fill(cluster, host, disk, free_megabytes):
+    cluster.on(host, "sh", "-ec", f"cd {disk}; rm -f data; fallocate -l $(($(df -m --output=avail . | tail -n 1) - {free_megabytes}))M data")
+
+
 def fetched(cluster, *words):
     return run(*cluster.argv("run", "--", "env", "-C", clients_home(cluster), "curl", "-sS", "-m", "10", "--cacert", "ca.crt", "-w",
                              " %{http_code}", *words)).stdout
@@ -164,8 +168,7 @@ def test_backups_give_way_to_the_data(cluster):
         return len(re.findall(r"^\S+F +full", pgmahout(cluster, "backup", "list").said, re.M))
 
     def leave_free(megabytes):
-        cluster.on("postgres2", "sh", "-ec", "rm -f /mnt/small/data; fallocate -l "
-                   f"$(($(df -m --output=avail /mnt/small | tail -n 1) - {megabytes}))M /mnt/small/data")
+        fill(cluster, "postgres2", "/mnt/small", megabytes)
 
     ask(cluster, at(cluster, 5000), "CREATE TABLE notes AS SELECT 'written before the mistake'::text AS note")
     assert pgmahout(cluster, "backup", "--full").code == 0 and fulls() == 2
@@ -208,6 +211,7 @@ def test_a_new_passphrase_takes_a_new_folder(cluster):
     assert cluster.psql(cluster.primary(), "ledger", "SELECT count(*) FROM of_production") == "0"
     assert pgmahout(cluster, "backup").code == 0
     cluster.on("postgres1", "install", "-d", "-m", "1777", SECOND)
+    cluster.on("postgres1", "sh", "-ec", "mkdir /srv/old; mount -t tmpfs -o size=400m,mode=755 tmpfs /srv/old")
     for folder, more in (("old", {}), ("new", {"pgmahout_second_backup_target": SECOND})):
         write("more", {"pgmahout_backup_target": f"ssh://postgres1/srv/{folder}", "pgmahout_backup_passphrase": f"the-passphrase-that-is-{folder}", **more})
         lab.play_site(cluster, "--skip-tags", "verify")
@@ -218,8 +222,22 @@ def test_a_new_passphrase_takes_a_new_folder(cluster):
                               f"pgbackrest --no-config --repo1-cipher-type=aes-256-cbc --repo1-path=/srv/{folder}/pgmahout info 2>&1 | grep -a 'full backup'")
 
     assert opens("old", "old") and opens("new", "new") and not opens("new", "old")
-    cluster.on("postgres1", "sh", "-ec", "sed -i -E 's/:[0-9]+/:1/' $(find /var/lib/pgmahout -name left_repositories)")
-    assert wait_for(lambda: not cluster.on("postgres1", "ls", "/srv/old"), HANGS) and opens("new", "new")
+
+    def is_gone(seconds):
+        return wait_for(lambda: not cluster.try_on("postgres1", "ls", "/srv/old/pgmahout"), seconds)
+
+    record = cluster.on("postgres1", "find", "/var/lib/pgmahout", "-name", "left_repositories")
+    cluster.on("postgres1", "cp", "-a", "/srv/old/pgmahout", record, "/var/tmp")
+    fill(cluster, "postgres1", "/srv/old", 60)  # less than a fifth
+    assert not is_gone(15)
+    fill(cluster, "postgres1", "/srv/old", 40)  # less than an eighth
+    assert is_gone(HANGS) and wait_for(lambda: "deleted for lack of disk space" in status(cluster), HANGS)
+    # Now their retention has passed, but the new repository shows no backup.
+    cluster.on("postgres1", "sh", "-ec", "rm /srv/old/data; cp -a /var/tmp/pgmahout /srv/old; chmod 0 /srv/new/pgmahout/backup; "
+               f"sed -i -E 's/:[0-9]+/:1/' /var/tmp/left_repositories; cp -a /var/tmp/left_repositories {record}")
+    assert not is_gone(15)
+    cluster.on("postgres1", "chmod", "750", "/srv/new/pgmahout/backup")
+    assert is_gone(HANGS) and opens("new", "new")
 
 
 @contextmanager
@@ -242,7 +260,16 @@ def test_the_second_repository_gets_the_wal_that_a_restore_did_not_wait_for(clus
             cluster.sql(cluster.primary(), "SELECT pg_switch_wal()")
         ask(cluster, at(cluster, 5000), "DROP TABLE notes")
         changed(cluster, "restore", "--to-name", "third")
+        host, late = next((host, found) for host in cluster.names
+                          if (found := cluster.on(host, "find", "/data1/pgsql", "-name", "waiting-second-*", "!", "-empty")))
+        refused = f"{late}/{'0' * 7}1{'0' * 16}"
+        cluster.on(host, "install", "-o", "postgres", "/etc/hostname", refused)
+        cluster.on("postgres1", "chmod", "1777", SECOND)
+        assert wait_for(lambda: cluster.on(host, "find", late, "-type", "f") == refused, HANGS)
+        assert wait_for(lambda: re.search(f"{host}:? second repository: WAL does not get", status(cluster)), HANGS), status(cluster)
+        cluster.on(host, "rm", refused)
     is_healthy(cluster)
+    assert wait_for(lambda: "WAL does not get" not in status(cluster), HANGS), status(cluster)
     ended = pgmahout(cluster, "restore", "--second", "--latest", "--database", "ledger", "--table", "notes", "--out", "-", "--yes")
     assert ended.code == 0 and "written before the mistake" in ended.said, ended.said
 
@@ -251,13 +278,16 @@ def test_a_copy_reaches_no_foreign_server_and_the_former_backups_expire(cluster,
     def folders(place):
         return cluster.on("postgres1", "ls", f"{place}/pgmahout/backup").split()
 
+    def marks(place):
+        return [mark.split("-")[0] for mark in cluster.try_on("postgres1", "ls", f"{place}/pgmahout/former").split()]
+
     # The first repository stands for that of a cluster elsewhere.
     (tmp_path / "hosts.yml").write_text(json.dumps({"postgres": {
         "hosts": {f"far{n}": {"ansible_host": f"10.9.0.{n}"} for n in (1, 2, 3)},
         "vars": {"pgmahout_network": "10.9.0.0/24", "pgmahout_vip": "10.9.0.9", "pgmahout_backup_target": "/srv/shared/backups",
                  "pgmahout_postgresql_version": SYSTEM.postgresql, **SECRETS,
                  "pgmahout_postgres_password": "of0the0original", "pgmahout_replication_password": "of0the0original0too"}}}))
-    (former,) = folders("/srv/new")
+    (original,) = folders("/srv/new")
     with second_is_down(cluster):
         changed(cluster, "copy", "--from", tmp_path / "hosts.yml", "--allow-data-loss")
     is_healthy(cluster)
@@ -266,8 +296,14 @@ def test_a_copy_reaches_no_foreign_server_and_the_former_backups_expire(cluster,
         with pytest.raises(Failed, match=why):
             cluster.psql(primary, "ledger", f"TABLE {table}")
     assert LEDGER_PASSWORD not in cluster.psql(primary, "ledger", "TABLE pg_user_mappings; TABLE pg_foreign_server")
+    for option in ((), ("--second",)):
+        assert wait_for(lambda: pgmahout(cluster, "backup", *option).code == 0, HANGS, 5)
+    assert wait_for(lambda: marks("/srv/new") == marks(SECOND) == [original], HANGS)
+    (former,) = set(folders("/srv/new")) - {original}
+    changed(cluster, "restore", "--of", original, "--latest")
+    assert wait_for(lambda: marks("/srv/new") == marks(SECOND) == [former], HANGS), marks("/srv/new")
+    is_healthy(cluster)
     for place, option in (("/srv/new", ()), (SECOND, ("--second",))):
-        assert wait_for(lambda: cluster.try_on("postgres1", "ls", f"{place}/pgmahout/former"), HANGS)
         assert wait_for(lambda: pgmahout(cluster, "backup", *option).code == 0, HANGS, 5)
         due = ("systemctl", "start", "pgmahout-backup" + "-second" * len(option))
         cluster.everywhere(lambda host: cluster.try_on(host, *due))

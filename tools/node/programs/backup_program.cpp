@@ -44,10 +44,22 @@ struct LedgerKeeper {
 struct LeftoverKeeper {
   const act::Context& context;
   std::string failure;
+  std::optional<model::SystemIdentifier> unmarked;
+
+  // Only the primary counts: a standby may still have the data of a former cluster.
+  model::Result<void> unmark_once() {
+    const auto server = observe::ask_server(context.sql, act::local_superuser(context),
+                                            context.deadline.within(kLeftoverInterval));
+    if (!server || server->in_recovery || server->system_identifier == unmarked) return {};
+    return act::unmark_cluster(context, server->system_identifier).transform([&] {
+      unmarked = server->system_identifier;
+    });
+  }
 
   void poll() {
     auto done = act::send_late_wal(context);
     if (done) done = act::mark_former_clusters(context);
+    if (auto cleared = unmark_once(); !cleared) done = cleared;
     if (!context.cluster.backup.is_second)
       if (auto expired = act::expire_left_repositories(context); !expired) done = expired;
     const auto before = std::exchange(failure, done ? "" : done.error().what);
@@ -59,7 +71,7 @@ model::Result<void> archive(const act::Context& context) {
   auto backups = act::backups_of(context);
   act::Archiver archiver(context, backups);
   LedgerKeeper keeper{context};
-  LeftoverKeeper leftovers{context, {}};
+  LeftoverKeeper leftovers{context, {}, {}};
   context.runner.run(
       {[&] { act::poll_until_stopped(archiver, context.deadline, kArchiverInterval); },
        [&] { act::poll_until_stopped(keeper, context.deadline, kLedgerInterval); },

@@ -48,8 +48,20 @@ model::Result<void> mark_former_clusters(const Context& context) {
   return {};
 }
 
-// A restore can bring a former cluster back, which voids its marks. The mark goes last, so that an
-// interrupted removal is finished.
+model::Result<void> unmark_cluster(const Context& context, const model::SystemIdentifier& cluster) {
+  const auto backups = backups_of(context);
+  const auto marks = backups.names_below(kFormerClusters, context.deadline.within(kMarkTimeout));
+  if (!marks) return std::unexpected(marks.error());
+  for (const auto& mark : *marks)
+    if (mark.starts_with(to_string(cluster) + "-"))
+      if (auto done = backups.remove(in_repository(mark), context.deadline.within(kMarkTimeout));
+          !done)
+        return done;
+  return {};
+}
+
+// Only the last mark of a cluster counts, and none of the present one. The mark goes last, so that
+// an interrupted removal is finished.
 model::Result<void> expire_former_clusters(const Context& context) {
   const auto backups = backups_of(context);
   const auto marks = backups.names_below(kFormerClusters, context.deadline.within(kMarkTimeout));

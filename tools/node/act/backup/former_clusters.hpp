@@ -16,6 +16,10 @@ inline constexpr const char* kFormerClusters = "former";
 
 [[nodiscard]] model::Result<void> mark_former_clusters(const Context& context);
 
+/// Removes the marks of the cluster that serves, which a restore has brought back.
+[[nodiscard]] model::Result<void> unmark_cluster(const Context& context,
+                                                 const model::SystemIdentifier& cluster);
+
 /// Deletes a marked cluster's backups when the retention has passed. The present cluster needs a
 /// backup.
 [[nodiscard]] model::Result<void> expire_former_clusters(const Context& context);

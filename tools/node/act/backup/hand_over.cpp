@@ -90,6 +90,12 @@ std::map<std::string, std::int64_t> left_repositories(const Context& context) {
   return left;
 }
 
+bool has_backup(const Context& context) {
+  auto backups = backups_of(context);
+  const auto there = list_own(within(context, kFileTimeout), backups);
+  return there && !there->empty();
+}
+
 // A mount or a link can give one directory two names.
 model::Result<bool> is_in_use(const Context& context, const fs::path& repository) {
   std::error_code failure;
@@ -149,14 +155,15 @@ model::Result<void> expire_left_repositories(const Context& context) {
   auto left = left_repositories(context);
   for (const auto& [directory, since] : std::map(left)) {
     const auto disk = disk_of(directory);
-    // The new repository may have no backup yet, so the limit is that for the last backup.
-    if (since >= kept_since && disk.free >= disk.least()) continue;
+    // They may be the last backups, which only a disk that is nearly full takes.
+    const bool is_urgent = disk.free < disk.least();
+    if (!is_urgent && (since >= kept_since || !has_backup(context))) continue;
     const auto stays = is_in_use(context, directory);
     if (!stays) return std::unexpected(stays.error());
     if (!*stays) {
       if (auto done = ports::remove_tree(directory); !done) return done;
       context.log.warn("the former backups in {} are deleted", directory);
-      if (since >= kept_since) note_shortened(context);
+      if (is_urgent) note_shortened(context);
     }
     left.erase(directory);
     if (auto done = context.store.write(kLeftRepositoriesRecord, model::to_line(left)); !done)

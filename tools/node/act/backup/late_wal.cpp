@@ -1,6 +1,7 @@
 #include "node/act/backup/late_wal.hpp"
 
 #include "model/parse.hpp"
+#include "node/act/backup/note.hpp"
 #include "node/act/backup/queue.hpp"
 #include "node/act/backup/repository.hpp"
 #include "ports/files.hpp"
@@ -22,13 +23,35 @@ fs::path late_wal_records(const Context& context) {
 model::Result<void> send_all(const Context& context, const fs::path& directory,
                              const model::SystemIdentifier& cluster) {
   auto backups = backups_of(context);
+  model::Result<void> all;
   for (const auto& name : archived_in(directory)) {
     if (name.starts_with('.')) continue;  // is being written
     auto done = backups.push(cluster, directory / name, context.deadline.within(kLatePushTimeout));
     if (done) done = ports::remove_tree(directory / name);
-    if (!done) return done;
+    if (done) continue;
+    // One file that the repository refuses must not hold up the others.
+    if (!backups.list(cluster, context.deadline.within(kLatePushTimeout))) return done;
+    if (all) all = done;
   }
-  return {};
+  return all;
+}
+
+model::Result<void> send_recorded(const Context& context, const fs::path& record) {
+  const std::string name = record.filename();
+  const auto identifier = model::parse_number<std::uint64_t>(name);
+  const auto directory = ports::read_file(record);
+  if (!identifier || !directory || !directory->ends_with("-" + name)) return {};
+  std::error_code failure;
+  const auto age = fs::file_time_type::clock::now() - fs::last_write_time(record, failure);
+  auto done = send_all(context, *directory, {*identifier});
+  if (done && age < kLongestFilling) return done;
+  if (!done) {
+    const bool has_expired = age > std::chrono::days(context.cluster.backup.keep_days);
+    if (!has_expired && spare_bytes(*directory) >= 0) return done;
+    context.log.error("the WAL in {} is given up, because {}", *directory,
+                      has_expired ? "its retention has passed" : "the disk is nearly full");
+  }
+  return ports::remove_tree(*directory).and_then([&] { return ports::remove_tree(record); });
 }
 
 }  // namespace
@@ -44,25 +67,11 @@ model::Result<fs::path> late_wal_directory(const Context& context,
 }
 
 model::Result<void> send_late_wal(const Context& context) {
-  for (const auto& name : archived_in(late_wal_records(context))) {
-    const auto record = late_wal_records(context) / name;
-    const auto identifier = model::parse_number<std::uint64_t>(name);
-    const auto directory = ports::read_file(record);
-    if (!identifier || !directory || !directory->ends_with("-" + name)) continue;
-    auto done = send_all(context, *directory, {*identifier});
-    if (!done && spare_bytes(*directory) < 0) {
-      context.log.error("the WAL in {} is given up, because the disk is nearly full", *directory);
-      done = ports::remove_tree(*directory);
-    }
-    if (!done) return done;
-    std::error_code failure;
-    if (fs::file_time_type::clock::now() - fs::last_write_time(record, failure) < kLongestFilling)
-      continue;
-    done = ports::remove_tree(*directory);
-    if (done) done = ports::remove_tree(record);
-    if (!done) return done;
-  }
-  return {};
+  model::Result<void> all;
+  for (const auto& name : archived_in(late_wal_records(context)))
+    if (auto done = send_recorded(context, late_wal_records(context) / name); !done) all = done;
+  note_late_wal(context, all ? "" : all.error().what);
+  return all;
 }
 
 }  // namespace pgmahout::act

@@ -12,7 +12,7 @@ namespace pgmahout::act {
 [[nodiscard]] model::Result<std::filesystem::path> late_wal_directory(
     const Context& context, const model::SystemIdentifier& cluster);
 
-/// Like queued WAL, these files are given up only for a disk that is nearly full.
+/// Gives a file up only for a disk that is nearly full, or when its retention has passed.
 [[nodiscard]] model::Result<void> send_late_wal(const Context& context);
 
 }  // namespace pgmahout::act

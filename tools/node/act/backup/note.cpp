@@ -10,6 +10,7 @@ namespace {
 
 // Separate records, because different programs write them.
 constexpr const char* kWaitingRecord = "waiting_wal.json";
+constexpr const char* kLateRecord = "late_wal.json";
 constexpr const char* kWindowRecord = "backup_window.json";
 constexpr const char* kShortenedRecord = "backups_shortened.json";
 
@@ -39,7 +40,8 @@ std::string text_in(const nlohmann::json& record, const char* name) {
 
 model::BackupNote noted_backups(const Context& context) {
   const auto backup = read_record(context, model::kBackupRecord);
-  const auto waiting = read_record(context, kWaitingRecord);
+  auto waiting = read_record(context, kWaitingRecord);
+  if (text_in(waiting, "since").empty()) waiting.update(read_record(context, kLateRecord));
   const auto window = read_record(context, kWindowRecord);
   return {.kind = text_in(backup, "kind"),
           .ended = text_in(backup, "ended"),
@@ -58,6 +60,13 @@ model::BackupNote noted_backups(const Context& context) {
           .timeline = model::field<std::uint32_t>(window, "timeline", 0),
           .now = ports::timestamp(context.deadline.clock()),
           .shortened = text_in(read_record(context, kShortenedRecord), "at")};
+}
+
+void note_late_wal(const Context& context, const std::string& why) {
+  auto record = read_record(context, kLateRecord);
+  record.emplace("since", ports::timestamp(context.deadline.clock()));
+  record["why"] = why;
+  write_record(context, kLateRecord, why.empty() ? nlohmann::json::object() : record);
 }
 
 void note_shortened(const Context& context) {

@@ -38,6 +38,9 @@ void note_window(const Context& context, const model::SystemIdentifier& cluster,
 void note_waiting_wal(const Context& context, const std::string& since, const std::string& why,
                       const WalQueue& queue);
 
+/// Records why the WAL that a restore or an upgrade has left cannot be pushed; empty: it can.
+void note_late_wal(const Context& context, const std::string& why);
+
 /// The results of this node's last survey that the next one builds on.
 struct EarlierSurvey {
   std::optional<model::WalPosition> checked;
