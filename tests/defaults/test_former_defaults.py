@@ -59,5 +59,6 @@ def test_without_that_client_it_takes_all_defaults(cluster):
     lab.play_site(cluster)
     is_healthy(cluster)
     assert "refused" in ask(cluster, in_clear(cluster), "SELECT 1")
-    assert "sslmode=verify-full" in cluster.sql(cluster.others(cluster.primary())[0], "SHOW primary_conninfo")
+    for standby in cluster.others(cluster.primary()):
+        assert wait_for(lambda: "sslmode=verify-full" in cluster.sql(standby, "SELECT conninfo FROM pg_stat_wal_receiver"), HANGS)
     assert wait_for(lambda: " full " in pgmahout(cluster, "backup", "list").said, HANGS, 5)

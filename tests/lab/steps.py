@@ -67,6 +67,7 @@ def keep_authority(cluster):
 
 
 def psql_words(cluster, words, password=LEDGER_PASSWORD):
+    clients_home(cluster).mkdir(exist_ok=True)
     return cluster.argv("run", "--", "env", "-C", clients_home(cluster), f"PGPASSWORD={password}", "psql", "-XAtqw", words)
 
 

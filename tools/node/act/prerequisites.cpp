@@ -14,6 +14,7 @@
 #include "node/act/login_keeper.hpp"
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/pooler/lookup_keeper.hpp"
+#include "node/act/replication/conninfo_keeper.hpp"
 #include "node/act/rights_keeper.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/stray_files.hpp"
@@ -128,12 +129,14 @@ void keep_prerequisites(const Context& context) {
   SlotKeeper slots(context);
   RightsKeeper rights(context);
   ArchivePruner archive{context};
+  ConninfoKeeper conninfo{context};
   std::vector<std::function<void()>> tasks{
       [&] { poll_until_stopped(logins, context.deadline, kLoginsInterval); },
       [&] { poll_until_stopped(files, context.deadline, kStrayFilesInterval); },
       [&] { poll_until_stopped(room, context.deadline, kRoomRetryDelay); },
       [&] { poll_until_stopped(pages, context.deadline, kStrayFilesInterval); },
       [&] { poll_until_stopped(archive, context.deadline, ArchivePruner::kInterval); },
+      [&] { poll_until_stopped(conninfo, context.deadline, kStrayFilesInterval); },
       [&] { poll_until_stopped(rights, context.deadline, kLoginsInterval); },
       [&] { poll_until_stopped(socket, context.deadline, kSocketInterval); }};
   if (context.cluster.pooler.wanted)

@@ -6,13 +6,9 @@
 #include <utility>
 
 #include "model/logical_slots.hpp"
-#include "model/stack.hpp"
-#include "node/act/ask_nodes.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/logical/decoding_snapshots.hpp"
 #include "node/act/logical/slot_record.hpp"
-#include "node/act/replication/failover_lock.hpp"
-#include "node/act/replication/repoint.hpp"
 #include "node/decide/awaited_standbys.hpp"
 #include "node/observe/server.hpp"
 #include "node/observe/sql_values.hpp"
@@ -27,8 +23,7 @@ constexpr ports::Duration kSlotRoundTimeout{2000};
 
 constexpr const char* kOwnUpstream = R"(
   SELECT pg_is_in_recovery(),
-         (SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'),
-         current_setting('primary_conninfo') LIKE '%dbname=%')";
+         (SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'))";
 
 // One row at least, for the names that are in force.
 constexpr const char* kStreamingSlots = R"(
@@ -97,20 +92,6 @@ model::Result<void> await_streaming_standbys(const Context& context) {
   return there && *there ? model::Result<void>{} : await_standbys(context, all);
 }
 
-// A standby that was set up before the slots were wanted. The lock keeps a failover from freezing
-// it between the look and the change.
-model::Result<void> name_database(const Context& context, const model::Node& primary) {
-  const model::Observation own{{poll_server(context, context.self, kSlotRoundTimeout)}};
-  const auto lock = FailoverLock::take(context, own, -1);
-  if (!lock) return std::unexpected(lock.error());
-  auto* session = lock->at(context.self.id);
-  if (session == nullptr) return {};
-  const auto state = observe::node_state(context.cluster, context.self,
-                                         observe::ask_server(*session, context.deadline));
-  if (!state.streams_from(primary.name) || state.server->follows != primary.name) return {};
-  return repoint(context, *session, context.self, primary);
-}
-
 }  // namespace
 
 // A server that does not answer has findings of its own.
@@ -123,12 +104,7 @@ void SlotKeeper::poll() {
   observe::RowReader row(rows->rows.at(0));
   const bool in_recovery = row.flag();
   const auto* primary = context.cluster.find(observe::name_at(context.cluster, row.text()));
-  const bool names_database = row.flag();
-  auto done = in_recovery ? as_standby(context, primary) : as_primary(context);
-  if (done && primary != nullptr && !names_database &&
-      model::slot_copier(context.cluster) == SlotCopier::postgresql &&
-      !model::traits_of(context.cluster).runs_server)
-    done = name_database(within(context_, kSlotRoundTimeout), *primary);
+  const auto done = in_recovery ? as_standby(context, primary) : as_primary(context);
   const std::string failure = done ? "" : done.error().what;
   if (std::exchange(reported_, failure) != failure && !done)
     context.log.warn("logical slots: {}", failure);
