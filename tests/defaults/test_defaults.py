@@ -217,6 +217,8 @@ def test_a_new_passphrase_takes_a_new_folder(cluster):
         lab.play_site(cluster, "--skip-tags", "verify")
         assert pgmahout(cluster, "backup").code == 0
 
+
+def test_the_backups_of_the_former_passphrase_stay_as_long_as_they_may(cluster):
     def opens(folder, passphrase):
         return cluster.try_on("postgres1", "sudo", "-u", "postgres", f"PGBACKREST_REPO1_CIPHER_PASS=the-passphrase-that-is-{passphrase}", "sh", "-c",
                               f"pgbackrest --no-config --repo1-cipher-type=aes-256-cbc --repo1-path=/srv/{folder}/pgmahout info 2>&1 | grep -a 'full backup'")

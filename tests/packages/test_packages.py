@@ -213,3 +213,17 @@ def by_name(collections: Path, folder: Path) -> None:
     for name in ("site", "switchover"):
         told = said("ansible-playbook", "-i", "hosts.yml", f"pgmahout.cluster.{name}", cwd=folder, code=2, **settings)
         expect('(looked for /none). It comes with the package \\"pgmahout\\"' in told, told)
+
+
+def test_of_the_wal_that_was_set_aside_only_that_without_a_commit_expires(folder):
+    root = unpacked("pgmahout-node", folder)
+    rules = root / "usr/lib/tmpfiles.d/pgmahout.conf"
+    rules.write_text(rules.read_text().replace(" 90d", " m:90d"))  # no test can age the other times of a file
+    files = [root / "var/lib/pgmahout/diverged" / name / "000000010000000000000003"
+             for name in ("2020-01-01T00:00:00.000Z-timeline1", "2020-01-01T00:00:00.000Z-no-commit-timeline1")]
+    for file in files:
+        file.parent.mkdir(parents=True)
+        file.touch()
+        os.utime(file, (1e9, 1e9))
+    said("systemd-tmpfiles", "--clean", f"--root={root}", rules)
+    assert [file.exists() for file in files] == [True, False]

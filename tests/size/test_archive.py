@@ -2,6 +2,7 @@
 
 import os
 import shutil
+from contextlib import contextmanager
 
 import pytest
 from backuplib.places import Place
@@ -65,18 +66,45 @@ def test_a_queue_that_grows_is_named_and_a_backup_waits_for_it(cluster):
     cluster.hurt = False
 
 
-def test_an_archive_of_many_folders_serves_restores_and_backups(cluster):
+@contextmanager
+def many_folders(cluster):
     place = Place(cluster)
     archive = (place.root / place.files("*/0000000?00000000/*")[0]).parents[1]
     folders = [archive / f"00000000{number:08X}" for number in range(20)]
     for folder in folders:
         folder.mkdir()
         os.chown(folder, archive.stat().st_uid, archive.stat().st_gid)
-    cluster.sql(cluster.primary(), "CREATE TABLE last_row AS SELECT 8 AS id")
-    assert restored_row(cluster) == "8"
-    assert has_no_hole(cluster)
-    succeeds(cluster, "backup")
+    yield archive
     for folder in folders:
         shutil.rmtree(folder, ignore_errors=True)  # pgBackRest may have expired it
+
+
+def test_an_archive_of_many_folders_serves_restores_and_backups(cluster):
+    with many_folders(cluster):
+        cluster.sql(cluster.primary(), "CREATE TABLE last_row AS SELECT 8 AS id")
+        assert restored_row(cluster) == "8"
+        assert has_no_hole(cluster)
+        succeeds(cluster, "backup")
     cluster.sql(cluster.primary(), "DROP TABLE last_row")
     cluster.hurt = False
+
+
+def test_the_test_restore_finds_a_hole_in_an_old_folder(cluster):
+    def is_named():
+        return "backup.hole" in findings(cluster)
+
+    primary = cluster.primary()
+    finish_files(cluster, primary, 3)
+    lost = cluster.sql(primary, "SELECT pg_walfile_name(pg_current_wal_lsn() - 20000000)")
+    while cluster.sql(primary, "SELECT pg_current_wal_lsn() < '1/4000000'") == "t":
+        finish_files(cluster, primary, 8)
+    succeeds(cluster, "backup")
+    with many_folders(cluster) as archive:
+        (file,) = archive.glob(f"*/{lost}-*")
+        file.unlink()
+        succeeds(cluster, "backup")
+        assert not is_named()
+        succeeds(cluster, "backup", "prove")
+        assert is_named()
+        succeeds(cluster, "backup")
+        assert is_named()

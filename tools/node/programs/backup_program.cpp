@@ -44,16 +44,20 @@ struct LedgerKeeper {
 struct LeftoverKeeper {
   const act::Context& context;
   std::string failure;
-  std::optional<model::SystemIdentifier> unmarked;
+  std::pair<model::SystemIdentifier, model::Timeline> unmarked;  ///< a restore begins a timeline
 
-  // Only the primary counts: a standby may still have the data of a former cluster.
+  // A standby that does not stream may still have the data of a former cluster. No node lets
+  // another delete its backups.
   model::Result<void> unmark_once() {
+    if (const auto* keeper = context.cluster.repository_node();
+        keeper != nullptr && keeper != &context.self)
+      return {};
     const auto server = observe::ask_server(context.sql, act::local_superuser(context),
                                             context.deadline.within(kLeftoverInterval));
-    if (!server || server->in_recovery || server->system_identifier == unmarked) return {};
-    return act::unmark_cluster(context, server->system_identifier).transform([&] {
-      unmarked = server->system_identifier;
-    });
+    if (!server || (server->in_recovery && !server->receiving)) return {};
+    const std::pair serving{server->system_identifier, server->timeline};
+    if (serving == unmarked) return {};
+    return act::unmark_cluster(context, serving.first).transform([&] { unmarked = serving; });
   }
 
   void poll() {

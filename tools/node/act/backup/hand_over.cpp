@@ -90,6 +90,13 @@ std::map<std::string, std::int64_t> left_repositories(const Context& context) {
   return left;
 }
 
+// Its own folder stays if the one above is root's, as a mount point is.
+model::Result<void> remove_repository(const fs::path& repository) {
+  const auto done = ports::remove_tree(repository);
+  std::error_code failure;
+  return done || fs::is_empty(repository, failure) ? model::Result<void>{} : done;
+}
+
 bool has_backup(const Context& context) {
   auto backups = backups_of(context);
   const auto there = list_own(within(context, kFileTimeout), backups);
@@ -135,7 +142,7 @@ model::Result<void> hand_backups_over(const Context& context) {
   if (is_whole) {
     for (const auto& mark : archived_in(from / kFormerClusters))
       if (done) done = put_all(context, from, {fmt::format("{}/{}", kFormerClusters, mark)});
-    if (done) done = ports::remove_tree(from);
+    if (done) done = remove_repository(from);
   } else {
     context.log.warn(
         "the backups in {} stay there until they expire: the new repository has another "
@@ -161,7 +168,7 @@ model::Result<void> expire_left_repositories(const Context& context) {
     const auto stays = is_in_use(context, directory);
     if (!stays) return std::unexpected(stays.error());
     if (!*stays) {
-      if (auto done = ports::remove_tree(directory); !done) return done;
+      if (auto done = remove_repository(directory); !done) return done;
       context.log.warn("the former backups in {} are deleted", directory);
       if (is_urgent) note_shortened(context);
     }

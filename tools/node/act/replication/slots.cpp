@@ -131,10 +131,13 @@ model::Result<void> make_peer_slots(const Context& context, ports::SqlSession& s
        {"SELECT pg_create_physical_replication_slot(name, true) FROM unnest($1::name[]) AS name"
         " WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)",
         {peers}}}};
-  for (const auto& query : queries)
-    if (const auto done = session.run(query, context.deadline); !done)
-      return std::unexpected(done.error());
-  return {};
+  if (const auto done = session.run(queries.front(), context.deadline); !done)
+    return std::unexpected(done.error());
+  // Patroni may make each of them at the same moment.
+  for (auto tries = context.cluster.nodes.size();; --tries) {
+    const auto done = session.run(queries.back(), context.deadline);
+    if (done || done.error().sqlstate != "42710" || tries == 0) return model::without_value(done);
+  }
 }
 
 model::Result<void> drop_peer_slots(const Context& context) {
