@@ -154,7 +154,7 @@ class Node:
                 text = "".join(line for line in text.splitlines(True)
                                if not (line.startswith("backend_") and line.split()[0][-1] in "12")) + PGPOOL_ALONE
             if place.name == "haproxy.cfg":
-                text = text.replace("bind 0.0.0.0:5002", f"bind {NODES['node1']}:5002")  # the standbys listen at theirs
+                text = text.replace("bind 0.0.0.0:5003", f"bind {NODES['node1']}:5003")  # the standbys listen at theirs
             place.parent.mkdir(parents=True, exist_ok=True)
             place.write_text(text)
             place.chmod(int(file["mode"], 8))
@@ -242,6 +242,6 @@ class Node:
             run("cp", "-a", DATA, copy)
             Path(copy, "postmaster.pid").unlink()
             Path(copy, "pg_hba.conf").write_text("local all all trust\nhost all all all scram-sha-256\n")
-            self.start(address, *AS_POSTGRES, f"{BIN}/postgres", "-D", copy, "-h", address, "-p", "5002", "-k", copy, "-F", "-l",
+            self.start(address, *AS_POSTGRES, f"{BIN}/postgres", "-D", copy, "-h", address, "-p", "5003", "-k", copy, "-F", "-l",
                        *(f"--ssl_{part}_file=/etc/pgmahout/tls/postgresql.pem" for part in ("cert", "key")))
-            wait_until(lambda: not self.refusal(address, 5002, "ann"), "the copy has started")
+            wait_until(lambda: not self.refusal(address, 5003, "ann"), "the copy has started")

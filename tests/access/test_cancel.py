@@ -18,7 +18,7 @@ from node import CLIENTS, DATA, NODES, PASSWORD, PROXIED, Guards, run, wait_unti
 pytestmark = pytest.mark.apart
 SOURCES = Path(__file__).resolve().parent / "cancel"
 WORKPLACE = SOURCES.parents[2] / "build/drivers"
-AT_STANDBY = "SELECT 1 / (inet_server_port() = 5002)::int"
+AT_STANDBY = "SELECT 1 / (inet_server_port() = 5003)::int"
 CANCEL_REQUEST = 80877102
 DRIVERS = {
     "psycopg": ("/usr/bin/python3", SOURCES / "cancel.py", "psycopg"),
@@ -44,7 +44,7 @@ def cluster(standing):
 
 
 def sleepers(node):
-    places = [(), *(("-h", f"{DATA}-{address}", "-p", "5002") for address in list(NODES.values())[1:])]
+    places = [(), *(("-h", f"{DATA}-{address}", "-p", "5003") for address in list(NODES.values())[1:])]
     return sum(int(node.sql("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'", *place)) for place in places)
 
 

@@ -54,7 +54,7 @@ class Pair:
         shutil.copy(library, top / "commit_guard.so")
         shutil.chown(top, "postgres")
         self.run("initdb", "--no-sync", "-A", "trust", "-U", "postgres", "primary")
-        self.start("primary", f"port={self.port}", "listen_addresses='127.0.0.1'")
+        self.start("primary", f"port={self.port}", "listen_addresses='127.0.0.1,127.0.3.1'")
         self.sql("CREATE TABLE kept (id int PRIMARY KEY)")
         self.copy("standby")
         self.start("standby")
@@ -87,8 +87,8 @@ class Pair:
         self.running.discard(name)
         self.run("pg_ctl", "-D", name, "-m", mode, "stop")
 
-    def connect(self):
-        session = psycopg2.connect(host="127.0.0.1", port=self.port, user="postgres")
+    def connect(self, host="127.0.0.1"):
+        session = psycopg2.connect(host=host, port=self.port, user="postgres")
         session.autocommit = True
         return session
 

@@ -149,3 +149,17 @@ def test_drivers_get_no_success(pair, driver, fault, monkeypatch):
     assert (pair.waiting(), pair.rows()) == (1, 0)
     if fault != "down":
         os.kill(receiver, signal.SIGCONT)
+
+
+def test_a_client_of_the_read_port_commits_no_change(pair):
+    pair.sql("CREATE UNLOGGED TABLE scratch (id int)")
+    with closing(pair.connect("127.0.3.1")) as session, session.cursor() as cursor:
+        for statement in ("INSERT INTO kept VALUES (1)", "BEGIN READ WRITE; INSERT INTO kept VALUES (1); COMMIT",
+                          "BEGIN READ WRITE; INSERT INTO scratch VALUES (1); COMMIT",
+                          "BEGIN READ WRITE; SET synchronous_commit = off; INSERT INTO kept VALUES (1); COMMIT",
+                          "BEGIN READ WRITE; INSERT INTO kept VALUES (1); PREPARE TRANSACTION 'x'"):
+            cursor.execute("DISCARD ALL")
+            with pytest.raises(psycopg2.errors.ReadOnlySqlTransaction):
+                cursor.execute(statement)
+        cursor.execute("BEGIN READ WRITE; TABLE kept; COMMIT; TABLE kept UNION TABLE scratch")
+        assert cursor.fetchall() == []

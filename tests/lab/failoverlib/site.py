@@ -13,7 +13,7 @@ from failoverlib.operations import pgmahout
 # Of PostgreSQL, Pgpool-II, PgBouncer, and HAProxy with its statistics; of watchdog, PCP, HAProxy among the nodes, the guard,
 # Patroni and etcd.
 FOR_CLIENTS = (5432, 9999, 6432, 5000, 5001, 8404)
-FOR_NODES = (9000, 9898, 5002, 8008, 8009, 2379, 2380)
+FOR_NODES = (9000, 9898, 5002, 5003, 8008, 8009, 2379, 2380)
 CHANGED = re.compile(r"^(\S+)\s+: ok=\d+\s+changed=([1-9]\d*)", re.M)
 
 

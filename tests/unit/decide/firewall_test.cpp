@@ -45,8 +45,9 @@ TEST_CASE("the firewall knows the ports of Patroni, HAProxy and the monitoring")
   CHECK(decide::firewall_ports({.cluster = cluster}).watched_tcp == PortNumbers{9100, 9187});
   cluster.monitoring.kind = model::Monitors::prometheus;
   const auto ports = decide::firewall_ports({.cluster = cluster});
-  CHECK(ports.tcp == PortNumbers{5432, 8009, 2379, 2380, 5000, 5001, 5002, 8404, 8008, 9090, 9094});
-  CHECK(ports.internal_tcp == PortNumbers{8009, 2379, 2380, 5002, 8008, 9094});
+  CHECK(ports.tcp ==
+        PortNumbers{5432, 8009, 2379, 2380, 5000, 5001, 5002, 5003, 8404, 8008, 9090, 9094});
+  CHECK(ports.internal_tcp == PortNumbers{8009, 2379, 2380, 5002, 5003, 8008, 9094});
   CHECK(ports.watched_tcp == PortNumbers{9100, 9187, 9090, 9093});
   CHECK(ports.udp == PortNumbers{9094});
   CHECK(ports.internal_udp == PortNumbers{9094});

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "node/decide/site_lag.hpp"
+#include "node/decide/replay_lag.hpp"
 
 using namespace pgmahout;
 
@@ -66,20 +66,20 @@ TEST_CASE("a node takes over only with all WAL, and only for the latest change")
 }
 
 TEST_CASE("a follower's lag") {
-  decide::SiteLag lag;
+  decide::ReplayLag lag;
   CHECK_FALSE(lag.age(0));
   lag.primary_was_at({100}, 1000);
-  lag.follower_is_at({100});
+  lag.standby_is_at({100});
   SUBCASE("is none behind an idle primary") {
     lag.primary_was_at({100}, 90000);
-    lag.follower_is_at({100});
+    lag.standby_is_at({100});
     CHECK(lag.age(90000) == 0);
     CHECK(lag.bytes() == 0);
   }
   SUBCASE("counts from the last moment of which it has all") {
     lag.primary_was_at({200}, 2000);
     lag.primary_was_at({300}, 3000);
-    lag.follower_is_at({250});
+    lag.standby_is_at({250});
     CHECK(lag.age(3000) == 1000);
     CHECK(lag.bytes() == 50);
   }

@@ -310,7 +310,8 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "pg_stat_activity on {node} names the queries; set hot_standby_feedback, or lower "
      "max_standby_streaming_delay"},
     {"replication.behind", "standby.behind", model::Severity::warning, "{node} is behind",
-     "its lag in bytes exceeds the limit", "it shows old data, and takes longer to be promoted",
+     "its rows are ten seconds old, or its lag in bytes exceeds the limit",
+     "it shows old data, and takes longer to be promoted",
      "check its load, disk and network, and look for long queries on it"},
     {"slot.at_risk", "", model::Severity::warning, "the slot of {node} is about to be lost",
      "its wal_status is unreserved, or it keeps more than 80 % of max_slot_wal_keep_size",

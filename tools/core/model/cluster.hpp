@@ -223,10 +223,11 @@ struct Patroni {
 /// HAProxy on every node. Its ports follow the servers' current roles.
 struct Proxy {
   bool wanted = false;
-  std::uint16_t write_port = 5000;     ///< leads to the primary
-  std::uint16_t read_port = 5001;      ///< leads to standbys
-  std::uint16_t handover_port = 5002;  ///< for clients forwarded by another node
-  bool kernel_handover = true;         ///< nftables serves that port in place of HAProxy
+  std::uint16_t write_port = 5000;          ///< leads to the primary
+  std::uint16_t read_port = 5001;           ///< leads to standbys
+  std::uint16_t handover_port = 5002;       ///< for clients forwarded by another node
+  std::uint16_t read_handover_port = 5003;  ///< the same for those of read_port
+  bool kernel_handover = true;              ///< nftables serves that port in place of HAProxy
   std::uint16_t statistics_port = 8404;
   std::uint16_t health_port = 8008;   ///< where the guard reports its server's role
   std::string most_behind = "10MB";   ///< maximum lag of a standby that serves reads

@@ -22,6 +22,9 @@ inline constexpr const char* kSigningOptions = "-c pgmahout.own_receiver=on";
 /// Put before the application_name of a receiver that has a node's name, and is not that node.
 inline constexpr const char* kStrangersPrefix = "stranger/";
 
+/// A session that arrives at an address which begins like this has come through the read port.
+inline constexpr const char* kReadersAddresses = "127.0.3.";
+
 // Records in the state directory.
 /// The system identifier of the cluster none of whose commits may succeed without a standby.
 inline constexpr const char* kPromiseRecord = "commits_wait";

@@ -110,6 +110,8 @@ void stored_fields(Proxy& proxy, auto& visit) {
   visit("write_port", proxy.write_port);
   visit("read_port", proxy.read_port);
   visit("handover_port", proxy.handover_port);
+  visit.optional("read_handover_port", proxy.read_handover_port,
+                 proxy.read_handover_port != Proxy{}.read_handover_port);
   visit("statistics_port", proxy.statistics_port);
   visit("health_port", proxy.health_port);
   visit("most_behind", proxy.most_behind);

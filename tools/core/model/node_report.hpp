@@ -138,6 +138,7 @@ inline constexpr const char* kPutBackTrouble = "put-back";
 inline constexpr const char* kDoorTrouble = "door";      ///< no commit at one of its client ports
 inline constexpr const char* kServerTrouble = "server";  ///< no commit at its server's own port
 inline constexpr const char* kReadersTrouble = "readers";
+inline constexpr const char* kStaleTrouble = "stale";  ///< the age of a standby's rows
 inline constexpr const char* kHandoverTrouble = "handover";
 inline constexpr const char* kUntestedTrouble = "untested";
 inline constexpr const char* kLockedTrouble = "locked";

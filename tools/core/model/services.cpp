@@ -38,6 +38,7 @@ ServicePorts proxy_ports(const Cluster& cluster) {
   return {{"pgmahout_write_port", proxy.write_port, "haproxy", Callers::clients},
           {"pgmahout_read_port", proxy.read_port, "haproxy", Callers::clients},
           {"pgmahout_handover_port", proxy.handover_port, "haproxy"},
+          {"pgmahout_read_handover_port", proxy.read_handover_port, "haproxy"},
           {"pgmahout_stats_port", proxy.statistics_port, "haproxy", Callers::clients},
           {"pgmahout_health_port", proxy.health_port, "guard"}};
 }

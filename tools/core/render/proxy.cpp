@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "model/commit_guard_names.hpp"
 #include "render/proxied_access.hpp"
 #include "render/subject.hpp"
 #include "settings/timers.hpp"
@@ -34,6 +35,20 @@ std::string server_line(const Subject& subject, const model::Node& node) {
   const std::string where =
       is_here ? fmt::format("127.0.0.1:{} source {}", cluster.postgresql.port, kProxySource)
               : place(node.address, cluster.proxy.handover_port);
+  return fmt::format("server {} {}", node.slot_name, where);
+}
+
+// The server tells readers by the address at which they arrive.
+std::string readers_address(const model::Node& through) {
+  return fmt::format("{}{}", model::commit_guard::kReadersAddresses, through.id);
+}
+
+std::string readers_line(const Subject& subject, const model::Node& node) {
+  const auto& cluster = subject.cluster;
+  const std::string where = node.id == subject.node.id
+                                ? fmt::format("{}:{} source {}", readers_address(node),
+                                              cluster.postgresql.port, kProxySource)
+                                : place(node.address, cluster.proxy.read_handover_port);
   return fmt::format("server {} {}", node.slot_name, where);
 }
 
@@ -74,6 +89,7 @@ TemplateData servers(const Subject& subject) {
     TemplateData row;
     row.set("name", node.slot_name);
     row.set("server", server_line(subject, node));
+    row.set("for_readers", readers_line(subject, node));
     row.set("guard", guard_of(node));
     row.set("stand_ins", stand_ins);
     list.push_back(row);
@@ -116,6 +132,8 @@ model::Result<std::string> configuration(const Subject& subject) {
   data.set("write_port", number(cluster.proxy.write_port));
   data.set("read_port", number(cluster.proxy.read_port));
   data.set("handover_port", number(cluster.proxy.handover_port));
+  data.set("read_handover_port", number(cluster.proxy.read_handover_port));
+  data.set("readers_address", readers_address(subject.node));
   data.set("health_port", number(cluster.proxy.health_port));
   data.set("statistics_port", number(cluster.proxy.statistics_port));
   data.set("postgresql_port", number(cluster.postgresql.port));
@@ -145,10 +163,15 @@ std::string handover_rules(const Subject& subject) {
   TemplateData nodes(TemplateData::type::list);
   for (const auto& node : cluster.nodes) {
     if (node.id == subject.node.id) continue;
-    TemplateData row;
-    row.set("address", node.address);
-    row.set("mark", fmt::format("127.0.2.{}", node.id));
-    nodes.push_back(row);
+    for (const auto& [port, mark] :
+         {std::pair{cluster.proxy.handover_port, fmt::format("127.0.2.{}", node.id)},
+          std::pair{cluster.proxy.read_handover_port, readers_address(node)}}) {
+      TemplateData row;
+      row.set("address", node.address);
+      row.set("port", std::to_string(port));
+      row.set("mark", mark);
+      nodes.push_back(row);
+    }
   }
   TemplateData data;
   data.set("table", kHandoverTable);
@@ -158,6 +181,7 @@ std::string handover_rules(const Subject& subject) {
   data.set("here", subject.node.address);
   data.set("source", kProxySource);
   data.set("handover_port", std::to_string(cluster.proxy.handover_port));
+  data.set("read_handover_port", std::to_string(cluster.proxy.read_handover_port));
   data.set("postgresql_port", std::to_string(cluster.postgresql.port));
   return fill("handover.nft", data);
 }

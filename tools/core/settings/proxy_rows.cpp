@@ -31,7 +31,8 @@ constexpr std::array kProxyRows{
                                   t.cluster->proxy.read_port = static_cast<std::uint16_t>(v);
                                 }},
             .default_text = "5001",
-            .doc = "Port that routes to a standby, or to the primary if no standby is available."},
+            .doc = "Port that routes to a standby with fresh rows, or else to the primary. No "
+                   "client can write through it."},
     Setting{.key = "pgmahout_handover_port",
             .scope = Scope::cluster,
             .type = IntegerType{1, kMaximumPort,
@@ -41,6 +42,15 @@ constexpr std::array kProxyRows{
             .default_text = "5002",
             .doc = "Port on which a node accepts clients forwarded by another node. The default is "
                    "the next free port."},
+    Setting{.key = "pgmahout_read_handover_port",
+            .scope = Scope::cluster,
+            .type = IntegerType{1, kMaximumPort,
+                                [](Target& t, std::int64_t v) {
+                                  t.cluster->proxy.read_handover_port =
+                                      static_cast<std::uint16_t>(v);
+                                }},
+            .default_text = "5003",
+            .doc = "The same for the clients of pgmahout_read_port, which cannot write."},
     Setting{.key = "pgmahout_kernel_handover",
             .scope = Scope::cluster,
             .type = BooleanType{[](Target& t, bool v) { t.cluster->proxy.kernel_handover = v; }},
@@ -74,8 +84,8 @@ constexpr std::array kProxyRows{
                                t.cluster->proxy.most_behind = std::move(v);
                              }},
             .default_text = "10MB",
-            .doc = "Maximum replication lag of a standby behind pgmahout_read_port. It is in "
-                   "bytes, not seconds, because standbys of an idle cluster are not behind."},
+            .doc = "How much WAL a standby behind pgmahout_read_port may have left to replay. Its "
+                   "rows must also be less than 5 seconds old."},
     Setting{.key = "pgmahout_client_networks",
             .scope = Scope::cluster,
             .type = TextType{&form::kNetworks,

@@ -29,6 +29,7 @@ std::vector<const char*> watched_topics(const Context& context) {
       std::pair{model::kUntestedTrouble, true},
       std::pair{model::kReadersTrouble, cluster.proxy.wanted},
       std::pair{model::kHandoverTrouble, has_server && cluster.proxy.wanted},
+      std::pair{model::kStaleTrouble, has_server && cluster.proxy.wanted},
       std::pair{model::kServerTrouble, has_server},
       std::pair{model::kLockedTrouble, has_server},
       std::pair{model::kClientsLockedTrouble, has_server},

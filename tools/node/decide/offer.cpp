@@ -6,10 +6,6 @@ namespace pgmahout::decide {
 
 namespace {
 
-// Without a primary a standby misses nothing, so readers go on. The limit is for a standby that
-// alone has lost the primary and falls behind.
-constexpr std::int64_t kServesAlone = 60000;
-
 // A second primary that was promoted by hand gets no clients: no standby confirms its commits.
 bool writes(const OwnServer& server, std::int64_t /*most_behind*/) {
   return server.is_primary && server.is_accepted;
@@ -17,7 +13,7 @@ bool writes(const OwnServer& server, std::int64_t /*most_behind*/) {
 
 bool reads_only(const OwnServer& server, std::int64_t most_behind) {
   return !server.is_primary && server.serves_reads && server.behind <= most_behind &&
-         server.without_primary_ms <= kServesAlone;
+         server.is_fresh;
 }
 
 bool reads(const OwnServer& server, std::int64_t most_behind) {
@@ -52,6 +48,20 @@ std::optional<Offer> offer(std::string_view path, const OwnServer& server,
     return each.is(server, most_behind) ? Offer::yes : Offer::no;
   }
   return std::nullopt;
+}
+
+std::optional<model::Lsn> end_without_primary(const model::Observation& seen, int self) {
+  const auto& own = seen.at(self).server;
+  if (!own || own->confirmed_to().empty()) return std::nullopt;
+  model::Lsn end = own->position().lsn;
+  for (const auto& node : seen.nodes) {
+    if (node.accepts_writes() || (node.server && node.server->knows_of_alone)) return std::nullopt;
+    if (node.name == own->confirmed_to() || !node.confirms) continue;
+    if (!node.server || node.server->timeline != own->timeline || node.server->hides_its_end)
+      return std::nullopt;
+    end = std::max(end, node.server->position().lsn);
+  }
+  return end;
 }
 
 }  // namespace pgmahout::decide

@@ -8,6 +8,7 @@
 #include "node/act/entrance/entrance_keeper.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/guard/delay_marks.hpp"
+#include "node/act/guard/freshness_watch.hpp"
 #include "node/act/ladder/ladders.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/act/manager.hpp"
@@ -64,6 +65,7 @@ model::Result<void> watch(const act::Context& context) {
   return run_with_others(
       context, [&] { return context.manager.watch(context, echo, last_observation); },
       {[&](const auto& own) { act::poll_until_stopped(health, own.deadline, kHealthPortInterval); },
+       [&](const auto& own) { act::FreshnessWatch(own, last_observation).run(); },
        [&](const auto& own) { act::keep_entrance(own, echo, last_observation, doors); }});
 }
 

@@ -19,7 +19,7 @@ constexpr std::array<std::string_view, 2> kAddressOnly{"pgmahout_address", "ansi
 constexpr std::array<std::string_view, 2> kVip{"pgmahout_vip", "pgmahout_network"};
 constexpr std::array<std::string_view, 3> kVipAddress{"pgmahout_vip", "pgmahout_address",
                                                       "ansible_host"};
-constexpr std::array<std::string_view, 22> kPorts{"pgmahout_postgresql_port",
+constexpr std::array<std::string_view, 23> kPorts{"pgmahout_postgresql_port",
                                                   "pgmahout_pgpool_port",
                                                   "pgmahout_pcp_port",
                                                   "pgmahout_watchdog_port",
@@ -31,6 +31,7 @@ constexpr std::array<std::string_view, 22> kPorts{"pgmahout_postgresql_port",
                                                   "pgmahout_write_port",
                                                   "pgmahout_read_port",
                                                   "pgmahout_handover_port",
+                                                  "pgmahout_read_handover_port",
                                                   "pgmahout_stats_port",
                                                   "pgmahout_health_port",
                                                   "pgmahout_pgbouncer",

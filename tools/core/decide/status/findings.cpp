@@ -253,6 +253,17 @@ std::string not_streaming_reason(const Evidence& evidence, const model::Node& no
   return "it is in state " + evidence.row(node)->state;
 }
 
+// Returns whether it has added a finding.
+bool add_stale_rows(const Evidence& evidence, const model::Node& node, Findings& findings) {
+  const auto* report = evidence.report(node);
+  const auto* stale = report == nullptr ? nullptr : report->trouble(model::kStaleTrouble);
+  if (stale == nullptr) return false;
+  findings.add("standby.behind", node.name,
+               stale->what + ", so port " + std::to_string(evidence.cluster.proxy.read_port) +
+                   " sends it no readers");
+  return true;
+}
+
 void add_standby(const Evidence& evidence, const model::Node& node, const StatusLimits& limits,
                  Findings& findings) {
   const auto* row = evidence.row(node);
@@ -270,7 +281,7 @@ void add_standby(const Evidence& evidence, const model::Node& node, const Status
             whole_mebibytes(row == nullptr ? 0 : row->lag_bytes.value_or(0)));
   if (server != nullptr && server->replay_paused)
     findings.add("standby.replay_paused", node.name, "its replay is paused");
-  if (row == nullptr || node.is_delayed()) return;
+  if (row == nullptr || node.is_delayed() || add_stale_rows(evidence, node, findings)) return;
   if (const auto lag = (node.witness ? row->flush_lag_bytes : row->lag_bytes).value_or(0);
       lag > limits.lag_bytes)
     findings.add("standby.behind", node.name, "it is " + whole_mebibytes(lag) + " behind");
@@ -873,6 +884,7 @@ void find_in_follower(const Evidence& evidence, Findings& findings) {
     if (const auto* report = evidence.report(node)) {
       add_troubles(node, *report, findings);
       add_system(node, *report, findings);
+      add_stale_rows(evidence, node, findings);
     }
   find_in_guard(evidence, findings);
   find_in_encryption(evidence, findings);

@@ -13,17 +13,18 @@ std::optional<decide::Offer> answer_health_check(const Context& context,
   const auto timers = settings::effective_timers(context.cluster);
   const auto patience = timers ? settings::tolerated_pause(*timers) : std::chrono::seconds{0};
   const auto observed = last_observation.get();
+  const auto now = context.deadline.clock().now();
   const auto postmaster = context.server.postmaster();
-  return decide::offer(path,
-                       {.runs = postmaster.has_value(),
-                        .known = postmaster == observed.postmaster &&
-                                 context.deadline.clock().now() - observed.when <= patience,
-                        .is_primary = observed.is_primary,
-                        .is_accepted = observed.is_accepted,
-                        .behind = observed.behind,
-                        .without_primary_ms = observed.without_primary_ms,
-                        .serves_reads = context.self.serves_reads()},
-                       most_behind);
+  return decide::offer(
+      path,
+      {.runs = postmaster.has_value(),
+       .known = postmaster == observed.postmaster && now - observed.when <= patience,
+       .is_primary = observed.is_primary,
+       .is_accepted = observed.is_accepted,
+       .behind = observed.behind,
+       .is_fresh = last_observation.is_fresh(observed.postmaster, now),
+       .serves_reads = context.self.serves_reads()},
+      most_behind);
 }
 
 // It takes as long as HAProxy's own check of a silent host would.

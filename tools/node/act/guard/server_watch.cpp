@@ -219,7 +219,6 @@ void ServerWatch::record_answer(const Context& bounded, const Answer& answer) {
     return last_observation_.set(
         {.postmaster = postmaster_,
          .behind = static_cast<std::int64_t>(state.backlog()),
-         .without_primary_ms = (context_.deadline.clock().uptime() - heard_).count(),
          .when = answered_,
          .is_cut_off = !state.receiving || state.sender_host != state.follows_host});
   }

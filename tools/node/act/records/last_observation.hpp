@@ -3,6 +3,7 @@
 #include <condition_variable>
 #include <cstdint>
 #include <mutex>
+#include <utility>
 
 #include "model/wal_position.hpp"
 #include "ports/clock.hpp"
@@ -16,7 +17,6 @@ struct ServerObservation {
   int standbys_heard = 0;    ///< standbys that replied just now
   bool is_accepted = false;  ///< as primary: by a failover, or by standbys that confirm its commits
   std::int64_t behind = 0;   ///< as standby: bytes of WAL received and not yet replayed
-  std::int64_t without_primary_ms = 0;  ///< as standby: time since the primary's last message
   ports::TimePoint when;
   bool is_cut_off = false;  ///< as standby: it does not stream from the node that it follows
   /// As primary: the standbys had confirmed its WAL up to here. Timeline 0: unknown.
@@ -36,6 +36,15 @@ class LastObservation {
     const std::lock_guard lock(mutex_);
     return observed_;
   }
+  /// The standby's rows are fresh until then, whatever becomes of its replay.
+  void set_fresh(int postmaster, ports::TimePoint until) {
+    const std::lock_guard lock(mutex_);
+    fresh_ = {postmaster, until};
+  }
+  [[nodiscard]] bool is_fresh(int postmaster, ports::TimePoint now) const {
+    const std::lock_guard lock(mutex_);
+    return fresh_.first == postmaster && now < fresh_.second;
+  }
   /// Returns as soon as the server is an accepted primary, and after `longest` at the latest.
   void await_acceptance(ports::Duration longest) const {
     std::unique_lock lock(mutex_);
@@ -46,6 +55,7 @@ class LastObservation {
   mutable std::mutex mutex_;
   mutable std::condition_variable accepted_;
   ServerObservation observed_;
+  std::pair<int, ports::TimePoint> fresh_;
 };
 
 }  // namespace pgmahout::act

@@ -118,7 +118,7 @@ void SiteWatch::as_follower(const model::SiteRecord& record,
   const auto own = ask_own_site_server(asking_);
   note.is_streaming = primary != nullptr && own.sender == primary->address;
   if (own.reach && primary != nullptr && own.reach->cluster == primary->reach->cluster)
-    lag_.follower_is_at(own.replayed);
+    lag_.standby_is_at(own.replayed);
 }
 
 // It serves reads of the same data, so other rules would be a way around the leading site's.
@@ -159,7 +159,7 @@ void SiteWatch::as_leader(const model::SiteServer& own,
             model::Lineage::ancestor)
       best = std::max(best.value_or(other.replayed), other.replayed);
   }
-  if (best) lag_.follower_is_at(*best);
+  if (best) lag_.standby_is_at(*best);
 }
 
 std::vector<model::SiteServer> SiteWatch::other_site() const {

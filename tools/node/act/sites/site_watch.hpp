@@ -3,7 +3,7 @@
 #include <mutex>
 
 #include "node/act/context.hpp"
-#include "node/decide/site_lag.hpp"
+#include "node/decide/replay_lag.hpp"
 #include "node/ports/session_pool.hpp"
 
 namespace pgmahout::act::sites {
@@ -31,7 +31,7 @@ class SiteWatch {
   const Context& context_;
   ports::SessionPool sessions_;
   Context asking_;
-  decide::SiteLag lag_;
+  decide::ReplayLag lag_;
   bool followed_ = false;
   mutable std::mutex mutex_;
   std::vector<model::SiteServer> others_;

@@ -29,7 +29,11 @@ struct WalSenders {
   std::array<volatile std::uint64_t, 3> acknowledged;  // written, flushed, applied
 };
 extern WalSenders* WalSndCtl;
-extern int* MyProcPort;  // begins with the client's socket
+bool errstart(int level, const char* domain);
+void errfinish(const char* file, int line, const char* function);
+int errcode(int code);
+int errmsg_internal(const char* format, ...);
+int errhint(const char* format, ...);
 extern char* DataDir;
 extern char* SyncRepStandbyNames;
 extern char* application_name;
@@ -46,16 +50,13 @@ extern volatile std::sig_atomic_t QueryCancelPending;
 void RegisterXactCallback(void (*callback)(int event, void* argument), void* argument);
 std::uint32_t GetTopTransactionIdIfAny();
 std::uint64_t GetSystemIdentifier();
-bool errstart(int level, const char* domain);
-void errfinish(const char* file, int line, const char* function);
-int errcode(int code);
-int errmsg_internal(const char* format, ...);
-int errhint(const char* format, ...);
 }
 
 namespace {
 
 namespace names = pgmahout::model::commit_guard;
+using pgmahout::preload::kAboveAll;
+using pgmahout::preload::kOfReload;
 using pgmahout::preload::setting;
 
 enum Event : std::uint8_t {
@@ -65,9 +66,7 @@ enum Event : std::uint8_t {
   kPreCommit = 5,
   kPrePrepare = 7
 };
-constexpr int kOfReload = 2;    // PGC_SIGHUP, which may set all that is set here
 constexpr int kAboveFiles = 4;  // PGC_S_ARGV: a role, a database and SET still win
-constexpr int kAboveAll = 10;   // PGC_S_OVERRIDE
 constexpr int kRemoteWrite = 2;
 constexpr int kRemoteFlush = 3;
 constexpr int kNotInPrerequisiteState = 5 + (5 << 6);  // 55000
@@ -213,20 +212,21 @@ void set_up_process() {
   }
   if (am_walsender) return judge_receiver();
   take_cancels();
+  pgmahout::preload::set_up_reader();
   if (MyProcPort != nullptr && *setting(names::kIsStrict) != '\0')
     SetConfigOption("synchronous_commit", synchronous_commit > kRemoteFlush ? "remote_apply" : "on",
                     kOfReload, kAboveFiles);
 }
 
 void refuse_commit() {
-  errstart(major_version() >= kFirstWithClientWarnings ? 21 : 20, nullptr);
-  errcode(kNotInPrerequisiteState);
-  errmsg_internal("no standby would acknowledge this commit: synchronous_standby_names is empty");
-  errhint("pgmahout-heal sets it again. To commit without a standby, run: pgmahout go-alone");
-  errfinish("commit_guard.cpp", __LINE__, "refuse_commit");
+  pgmahout::preload::raise_error(
+      kNotInPrerequisiteState,
+      "no standby would acknowledge this commit: synchronous_standby_names is empty",
+      "pgmahout-heal sets it again. To commit without a standby, run: pgmahout go-alone");
 }
 
 void begin_commit() {
+  pgmahout::preload::refuse_readers_writes();
   if (synchronous_commit < kRemoteWrite) return;
   if ((SyncRepStandbyNames == nullptr || *SyncRepStandbyNames == '\0') && is_promised())
     refuse_commit();
@@ -268,9 +268,10 @@ void end_commit(std::uint64_t end) {
 void on_transaction(int event, void* /*argument*/) {
   if (!IsUnderPostmaster) return;
   if (!is_set_up) set_up_process();
+  const bool has_written = event == kPreCommit && GetTopTransactionIdIfAny() != 0;
+  if (has_written) pgmahout::preload::refuse_readers_writes();
   // Only a transaction that has written WAL waits.
-  const bool waits = GetTopTransactionIdIfAny() != 0 && XactLastRecEnd != 0;
-  if ((event == kPreCommit && waits) || event == kPrePrepare) begin_commit();
+  if ((has_written && XactLastRecEnd != 0) || event == kPrePrepare) begin_commit();
   if (event == kCommit) end_commit(XactLastCommitEnd);
   if (event == kPrepare) end_commit(XactLastRecEnd);
   if (event == kAbort) end_commit(0);
@@ -299,6 +300,14 @@ bool is_nodes_server() {
 }
 
 }  // namespace
+
+void pgmahout::preload::raise_error(int sqlstate, const char* message, const char* hint) {
+  errstart(major_version() >= kFirstWithClientWarnings ? 21 : 20, nullptr);
+  errcode(sqlstate);
+  errmsg_internal("%s", message);
+  errhint("%s", hint);
+  errfinish("commit_guard.cpp", __LINE__, "raise_error");
+}
 
 // Pg_magic_struct, which grew in 15 and in 18.
 extern "C" const void* Pg_magic_func() {

@@ -7,6 +7,7 @@ extern "C" {
 using Word = void*;
 // Version 13 has one argument less. Passing a word too many does no harm.
 using UtilityHook = void (*)(Word, Word, Word, Word, Word, Word, Word, Word);
+extern int* MyProcPort;  // begins with the client's socket
 extern UtilityHook ProcessUtility_hook;
 void standard_ProcessUtility(Word, Word, Word, Word, Word, Word, Word, Word);
 int CreateCommandTag(Word statement);
@@ -18,6 +19,9 @@ void SetConfigOption(const char* name, const char* value, int context, int sourc
 
 #pragma GCC visibility push(hidden)
 namespace pgmahout::preload {
+
+inline constexpr int kOfReload = 2;   // PGC_SIGHUP, which may set all that is set here
+inline constexpr int kAboveAll = 10;  // PGC_S_OVERRIDE
 
 inline const char* setting(const char* name) {
   const char* value = GetConfigOption(name, true, false);
@@ -31,7 +35,15 @@ inline UtilityHook take_utility_hook(UtilityHook ours) {
   return next;
 }
 
+/// Ends the transaction, and does not return.
+void raise_error(int sqlstate, const char* message, const char* hint);
+
 void clean_pooled_sessions();
+
+/// Once, at the end of the login.
+void set_up_reader();
+/// Before the commit of a transaction that has written.
+void refuse_readers_writes();
 
 }  // namespace pgmahout::preload
 #pragma GCC visibility pop
