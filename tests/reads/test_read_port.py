@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 from failoverlib import kinds
-from failoverlib.cluster import HANGS, wait_for
+from failoverlib.cluster import HANGS, STACK, wait_for
 from failoverlib.operations import pgmahout
 from steps import ask, changed, is_healthy, session
 
@@ -60,7 +60,8 @@ def suspended(cluster, hosts):
 
 
 def test_paused_standbys_lose_their_readers_to_the_primary_where_they_cannot_write(cluster, standbys):
-    with session(cluster, at(cluster, 5001)) as pooled, paused(cluster, standbys):
+    held = paused if STACK == "pgpool" else suspended  # Patroni resumes a paused replay
+    with session(cluster, at(cluster, 5001)) as pooled, held(cluster, standbys):
         assert pooled("SELECT pg_is_in_recovery();") == "t"
         row = new_row(cluster)
         assert wait_for(lambda: shows(cluster, row), PATIENCE)
@@ -83,7 +84,7 @@ def test_a_suspended_replay_sends_readers_to_the_other_standby(cluster, standbys
 
 def test_a_report_that_holds_up_the_replay_may_finish(cluster, standbys):
     with session(cluster, at(cluster, 5001)) as report:
-        host = report("BEGIN; LOCK news IN ACCESS SHARE MODE; SHOW cluster_name;")
+        host = report("BEGIN; LOCK news IN ACCESS SHARE MODE; SHOW primary_slot_name;")
         ask(cluster, at(cluster, 5000), "TRUNCATE news")
         row = new_row(cluster)
         assert wait_for(lambda: host not in offered(cluster) and shows(cluster, row), PATIENCE)
@@ -106,7 +107,7 @@ def test_a_standby_that_sorts_differently_is_not_offered(cluster, standbys):
 
 def test_a_reader_cannot_write_after_its_standby_is_promoted(cluster, standbys):
     with session(cluster, at(cluster, 5001, cluster.primary())) as reader:
-        changed(cluster, "switchover", "--to", reader("SHOW cluster_name;"))
+        changed(cluster, "switchover", "--to", reader("SHOW primary_slot_name;"))
         assert reader("SELECT pg_is_in_recovery();") == "f"
         assert REFUSED in reader("BEGIN READ WRITE; INSERT INTO news VALUES (0); COMMIT;")
 
