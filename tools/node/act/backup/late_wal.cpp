@@ -46,10 +46,8 @@ model::Result<void> send_recorded(const Context& context, const fs::path& record
   auto done = send_all(context, *directory, {*identifier});
   if (done && age < kLongestFilling) return done;
   if (!done) {
-    const bool has_expired = age > std::chrono::days(context.cluster.backup.keep_days);
-    if (!has_expired && spare_bytes(*directory) >= 0) return done;
-    context.log.error("the WAL in {} is given up, because {}", *directory,
-                      has_expired ? "its retention has passed" : "the disk is nearly full");
+    if (spare_bytes(*directory) >= 0) return done;
+    context.log.error("the WAL in {} is given up, because the disk is nearly full", *directory);
   }
   return ports::remove_tree(*directory).and_then([&] { return ports::remove_tree(record); });
 }

@@ -12,7 +12,7 @@ namespace pgmahout::act {
 [[nodiscard]] model::Result<std::filesystem::path> late_wal_directory(
     const Context& context, const model::SystemIdentifier& cluster);
 
-/// Gives a file up only for a disk that is nearly full, or when its retention has passed.
+/// Like queued WAL, these files are given up only for a disk that is nearly full.
 [[nodiscard]] model::Result<void> send_late_wal(const Context& context);
 
 }  // namespace pgmahout::act
