@@ -3,8 +3,8 @@
 set(PGMAHOUT_TEMPLATES_CPP ${CMAKE_BINARY_DIR}/generated/embedded_templates.cpp)
 file(GLOB PGMAHOUT_TEMPLATES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/templates/*.mustache
      ${CMAKE_SOURCE_DIR}/templates/monitoring/*.*)
-# The roles and pgmahout-heal run the same query.
-set(rights ${CMAKE_SOURCE_DIR}/roles/postgresql/files/rights.sql)
+# The roles and the nodes' programs run the same query and the same trial of a configuration.
+set(of_role ${CMAKE_SOURCE_DIR}/roles/postgresql/files)
 # The status page carries the manual's runbooks, because an outage may include the way to the manual.
 find_program(MARKDOWN_PY markdown_py REQUIRED)
 set(runbooks ${CMAKE_BINARY_DIR}/generated/runbooks.html)
@@ -15,9 +15,10 @@ add_custom_command(
 add_custom_command(
   OUTPUT ${PGMAHOUT_TEMPLATES_CPP}
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${PGMAHOUT_TEMPLATES_CPP}
-          -DSOURCE_DIR=${CMAKE_SOURCE_DIR}/templates -DRUNBOOKS=${runbooks} -DRIGHTS=${rights}
+          -DSOURCE_DIR=${CMAKE_SOURCE_DIR}/templates -DRUNBOOKS=${runbooks} -DOF_ROLE=${of_role}
           -P ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
-  DEPENDS ${PGMAHOUT_TEMPLATES} ${rights} ${runbooks} ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
+  DEPENDS ${PGMAHOUT_TEMPLATES} ${of_role}/rights.sql ${of_role}/try_configuration ${runbooks}
+          ${CMAKE_SOURCE_DIR}/cmake/embed.cmake
   COMMENT "Embedding the templates")
 
 # Embeds the scripts of controller/observe/embedded_scripts.hpp. One contains the node check of the roles.

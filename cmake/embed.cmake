@@ -1,7 +1,7 @@
 # Run as a script: writes OUTPUT from the *.mustache files of SOURCE_DIR, and from those in its folder "monitoring",
-# which are taken as they are, as is the file RIGHTS. The file RUNBOOKS goes into the status page.
+# which are taken as they are, as are two files of OF_ROLE. The file RUNBOOKS goes into the status page.
 file(READ ${RUNBOOKS} runbooks)
-file(GLOB templates ${SOURCE_DIR}/*.mustache ${SOURCE_DIR}/monitoring/*.* ${RIGHTS})
+file(GLOB templates ${SOURCE_DIR}/*.mustache ${SOURCE_DIR}/monitoring/*.* ${OF_ROLE}/rights.sql ${OF_ROLE}/try_configuration)
 list(SORT templates)
 set(entries "")
 set(count 0)

@@ -44,7 +44,9 @@
         postgresql_users: "{{ cluster_facts_result.msg.users }}"
         postgresql_databases: "{{ cluster_facts_result.msg.databases }}"
         postgresql_extensions: "{{ cluster_facts_result.msg.extensions }}"
-        postgresql_tablespaces: "{{ pgmahout_tablespaces | default([]) }}"
+        postgresql_tablespaces: >-
+          {{ pgmahout_tablespaces | default([])
+          + [cluster_facts_result.msg.cluster.postgresql.wal_directory | default('')] | select | list }}
         postgresql_primary: "{{ cluster_state_primary }}"
         postgresql_is_adopted: "{{ cluster_state_probe.adopting | default(false) }}"
         postgresql_cluster_exists: "{{ cluster_state_exists }}"
@@ -52,19 +54,12 @@
         postgresql_left_alone: "{{ cluster_state_probe.left_alone | default([]) }}"
         # While the other site leads, another unit runs the server, and pgmahout-heal reloads it.
         postgresql_server: "{{ {} if cluster_state_follows else cluster_state_probe.server }}"
-        postgresql_pauses: >-
-          {{ groups['postgres'] | map('extract', hostvars, ['cluster_state_probe', 'paused']) | reject('equalto', '')
-          | list }}
-        postgresql_pause_owners: >-
-          {{ groups['postgres'] | map('extract', hostvars, 'cluster_state_probe') | rejectattr('paused', 'equalto', '')
-          | map(attribute='pause_owner', default='') | list }}
         postgresql_units: "{{ cluster_state_probe.units }}"
         postgresql_read_only: "{{ __new_site.dest is defined }}"
         postgresql_ready: "{{ not (ansible_check_mode and cluster_state_is_bare) }}"
         postgresql_lacks_packages: >-
           {{ ansible_check_mode
           and cluster_facts_further_packages | difference(cluster_state_probe.packages | list) | length > 0 }}
-        postgresql_command: "{{ pgmahout_command | default('') }}"
         postgresql_restart_primary: "{{ pgmahout_restart_primary | default(false) | bool }}"
         postgresql_secure_logging: "{{ pgmahout_secure_logging | default(true) | bool }}"
   tasks:

@@ -64,15 +64,17 @@
           | list }}
       when: postgresql_locales | length > 0
 
-    - name: Check the tablespace directories
+    - name: Check the directories of the tablespaces and the WAL
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: look_for_tablespaces
         apply:
           tags: [preflight]
       vars:
-        postgresql_tablespaces: "{{ pgmahout_tablespaces }}"
-      when: pgmahout_tablespaces | default([]) | length > 0
+        postgresql_tablespaces: >-
+          {{ pgmahout_tablespaces | default([])
+          + [cluster_facts_result.msg.cluster.postgresql.wal_directory | default('')] | select | list }}
+      when: postgresql_tablespaces | length > 0
 
     - name: Validate the configuration where PostgreSQL is installed
       ansible.builtin.include_role:

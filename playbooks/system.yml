@@ -10,6 +10,7 @@
       vars:
         system_data_directory: "{{ cluster_facts_result.msg.cluster.postgresql.data_directory }}"
         system_archive_directory: "{{ cluster_facts_result.msg.cluster.postgresql.archive_directory }}"
+        system_wal_directory: "{{ cluster_facts_result.msg.cluster.postgresql.wal_directory | default('') }}"
         system_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
         system_manifest: "{{ cluster_facts_result.msg.hosts[inventory_hostname].files }}"
         system_units: "{{ cluster_state_probe.units }}"

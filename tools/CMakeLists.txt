@@ -42,7 +42,7 @@ add_executable(on_node ${PROGRAM_SOURCES})
 target_link_libraries(on_node PRIVATE pgmahout_node PkgConfig::MICROHTTPD)
 install(TARGETS on_node DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
 foreach(name IN ITEMS failover follow_primary escalation de_escalation recovery_1st_stage
-        pgpool_remote_start node guard backup metrics)
+        pgpool_remote_start node guard backup metrics wake_clients)
   set(link ${CMAKE_CURRENT_BINARY_DIR}/${name})
   add_custom_command(TARGET on_node POST_BUILD
     COMMAND ${CMAKE_COMMAND} -E create_symlink on_node ${link} BYPRODUCTS ${link} VERBATIM)
@@ -60,7 +60,8 @@ foreach(library IN ITEMS rewind_filter commit_guard)
   install(TARGETS ${library} DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/pgmahout COMPONENT node)
 endforeach()
 target_link_libraries(rewind_filter PRIVATE PkgConfig::LIBPQ ${CMAKE_DL_LIBS})
-target_sources(commit_guard PRIVATE node/programs/preload/pooled_sessions.cpp node/programs/preload/readers.cpp)
+target_sources(commit_guard PRIVATE node/programs/preload/pooled_sessions.cpp node/programs/preload/readers.cpp
+  node/programs/preload/last_connections.cpp)
 target_include_directories(commit_guard PRIVATE core)
 target_compile_options(commit_guard PRIVATE -fno-exceptions)
 target_link_options(commit_guard PRIVATE -nostdlib++ -static-libgcc)

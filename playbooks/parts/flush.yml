@@ -7,7 +7,7 @@
   become: true
   tags: [always]
   tasks:
-    - name: Flush the system's file systems
+    - name: Flush the system's file systems, and let the automatic repairs in again
       ansible.builtin.command:
-        argv: [sync, --file-system, /etc, /usr, /var/cache, /var/lib]
+        argv: [sh, -ec, "rm -f /run/pgmahout-run; sync --file-system /etc /usr /var/cache /var/lib"]
       changed_when: false

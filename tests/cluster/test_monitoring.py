@@ -96,7 +96,7 @@ class Watchers:
         seen: dict[str, set[str]] = {}
         after: dict[str, float] = {}
         while time.monotonic() - begun < patience:
-            seen = {host: self.firing(host) - LINGERS for host in hosts}
+            seen = {host: self.firing(host) - LINGERS - {"Aftermath"} for host in hosts}
             for alert in wanted & set().union(*seen.values()):
                 after.setdefault(alert, time.monotonic() - begun)
             if odd := set().union(*seen.values()) - wanted - allowed:

@@ -163,3 +163,14 @@ def test_a_client_of_the_read_port_commits_no_change(pair):
                 cursor.execute(statement)
         cursor.execute("BEGIN READ WRITE; TABLE kept; COMMIT; TABLE kept UNION TABLE scratch")
         assert cursor.fetchall() == []
+
+
+def test_a_role_that_leaks_leaves_the_last_connections_to_the_others(pair):
+    pair.sql("CREATE ROLE leaky LOGIN; CREATE ROLE modest LOGIN")
+    held = []
+    with pytest.raises(psycopg2.OperationalError, match="roles that hold few connections"):
+        while len(held) < 100:
+            held.append(psycopg2.connect(host="127.0.0.1", port=pair.port, user="leaky", dbname="postgres"))
+    assert 80 < len(held) < 90
+    held += [psycopg2.connect(host="127.0.0.1", port=pair.port, user="modest", dbname="postgres") for _ in range(9)]
+    assert pair.rows() == 0

@@ -137,6 +137,8 @@ CASES = [
     ("a backup is due and not made", {"finding": "backup.missing"}, 310, {"Finding"}),
     ("a subscriber confirms commits", {"finding": "logical.confirms"}, 310, {"Finding"}),
     ("a switch of the major version was cut off", {"finding": "upgrade.switching"}, 310, {"Finding"}),
+    ("a server would not start again", {"finding": "server.next_start"}, 310, {"Finding"}),
+    ("an index is invalid", {"finding": "index.invalid"}, 310, {"Finding"}),
     ("Patroni hangs", {"finding": "patroni.silent"}, 310, {"Finding"}),
     ("status finds what has an alert of its own", {"finding": "primary.none"}, 310, set()),
 ]
@@ -173,7 +175,7 @@ def told_in(changes: dict) -> list[dict[str, str]]:
 def promtool_test(name: str, changes: dict, seconds: int, expected: set[str]) -> dict:
     return {"name": name, "interval": f"{STEP}s", "input_series": told_in(changes),
             "promql_expr_test": [{
-                "expr": "count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0",
+                "expr": "count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0",
                 "eval_time": f"{seconds}s",
                 "exp_samples": [{"labels": f"{{alertname='{each}'}}", "value": 0}
                                 for each in sorted(expected)]}]}
@@ -223,7 +225,7 @@ def test_each_fault_fires_its_alerts():
 
 
 def test_each_alert_has_a_fault_and_a_row_in_the_manual():
-    alerts = set(re.findall(r"- alert: (\w+)", RULES.read_text(encoding="utf-8"))) - {"Heartbeat"}
+    alerts = set(re.findall(r"- alert: (\w+)", RULES.read_text(encoding="utf-8"))) - {"Heartbeat", "Aftermath"}
     assert alerts == set().union(*(case[3] for case in CASES))
     assert alerts == set(re.findall(r"^\| \[`(\w+)`\]\S+ \| (?:critical|warning|info)", PAGE.read_text("utf-8"), re.M))
 
@@ -233,7 +235,8 @@ def test_each_alert_links_to_a_whole_runbook():
     rules = yaml.safe_load(RULES.read_text("utf-8"))["groups"][0]["rules"]
     assert list(sections) == [rule["alert"] for rule in rules]
     for rule in rules:
-        assert rule["annotations"]["runbook_url"] == "{{ $externalURL }}user/#" + rule["alert"].lower()
+        # tests/harm opens the links of real messages.
+        assert rule["annotations"]["runbook_url"].endswith("}}/user/#" + rule["alert"].lower())
         assert re.findall(r"^\*\*(.*?)\*\*", sections[rule["alert"]], re.M) == ["Clients notice:", "What heals by itself:", "Repair:", "Never"]
 
 

@@ -1,23 +1,13 @@
-"""What role postgresql does about automatic failover when it restarts the primary in its place."""
+"""What role postgresql tries before it changes a server, and what ends its restarts."""
 import hashlib
 
 from stage import Row
 
-OURS = "site.yml restarts the primary for its new parameters"
-SYSTEMCTL = """case "$1" in
-  show) echo LoadState=loaded; echo ActiveState=active ;;
-  restart) echo restart >>"$here/done"; exit {code} ;;
-esac"""
-PGMAHOUT = """echo "$1" >>"$here/done"
-case "$1" in
-  pause) echo '{{"nothing_to_do": {paused}}}' ;;
-  resume) echo '{{"nothing_to_do": null}}' ;;
-esac"""
 CLUSTER = {"postgresql": {"port": 5432, "superuser": "postgres", "data_directory": "/none/data",
                           "archive_directory": "/none/archive"}}
 LAYOUT = {"postgresql_bin": "{{ here }}", "postgresql_socket": "/none", "postgresql_service": "db", "libexec": "{{ here }}"}
 GIVEN = {"postgresql_cluster": CLUSTER, "postgresql_layout": LAYOUT, "postgresql_primary": "p1",
-         "postgresql_manifest": [], "postgresql_units": {}, "postgresql_command": "{{ here }}/pgmahout"}
+         "postgresql_manifest": [], "postgresql_units": {}}
 PROBE = {"data": {"state": "cluster", "standby": True}, "server": {"in_recovery": False, "pending_restart": []},
          "units": {"db": {"active": "active", "file": "enabled"}}}
 FOUND = {
@@ -29,22 +19,12 @@ FOUND = {
 }
 
 
-def restarts(pauses: list[str], done: str, answer: str = "null", wanted: str = "+") -> Row:
-    """What is done about pauses that the nodes have, when "pgmahout pause" says that there is something to do, or
-    why not."""
-    given = dict(GIVEN, postgresql_pauses=pauses, postgresql_turn="p1", __postgresql_turns={"order": ["p1"]})
-    return Row("postgresql/turn", wanted, given, done=done, programs={
-        "systemctl": SYSTEMCTL.format(code=0 if wanted == "+" else 1), "psql": "echo t",
-        "pgmahout": PGMAHOUT.format(paused=answer)}, hosts=("p1",))
-
-
-def goes_on(pauses: list[str], done: str) -> Row:
-    """What is done about them when nothing waits for a restart, by the playbook, which hands them on."""
-    nodes = [f"p{number}" for number in range(1, len(pauses) + 1)]
-    return Row("playbooks/postgresql_primary.yml", "+", {"pgmahout_command": "{{ here }}/pgmahout"}, FOUND, done=done,
-               programs={"pgmahout": PGMAHOUT.format(paused="null"), "psql": "cat >/dev/null; echo '[]'"},
-               hosts=tuple(nodes),
-               of={node: {"cluster_state_probe": dict(PROBE, paused=pause)} for node, pause in zip(nodes, pauses)})
+def restarts(said: str, wanted: str, done: str) -> Row:
+    """What comes of the primary's turn, when its guard says that."""
+    given = dict(GIVEN, postgresql_turn="p1", __postgresql_turns={"order": ["p1"]})
+    return Row("postgresql/turn", wanted, given, done=done, hosts=("p1",), programs={
+        "systemctl": 'case "$1" in show) echo LoadState=loaded; echo ActiveState=active ;; esac',
+        "guard": f'echo "$*" >>"$here/done"; printf %s "{said}"; exit {int(bool(said))}'})
 
 
 # In place of Python on a machine: says which directories would be made or given to PostgreSQL.
@@ -64,12 +44,12 @@ def gives(done: str, *left_alone: str) -> Row:
 
 # Reads what it is to start with, as the real one does.
 SERVER = """for each; do case "$each" in --config-file=*) file=${each#*=} ;; esac; done
-grep -q wrong "$file" || exit 0
+grep -q wrong "$file" || { grep -q vast "$file" && echo 99999999 || echo 1; exit 0; }
 echo 'LOG:  invalid value for parameter "work_mem": "wrong"' >&2
 echo "FATAL:  configuration file \\"$file\\" contains errors" >&2
 exit 1"""
 NEW_DATA = """for each; do case "$each" in --pgdata=*) data=${each#*=} ;; esac; done
-mkdir "$data"
+mkdir -p "$data"
 echo 15 >"$data"/PG_VERSION"""
 
 
@@ -86,6 +66,7 @@ def judges(work_mem: str, wanted: str, known: str = "") -> Row:
 JUDGED = (
     judges("4MB", "+"),
     judges("wrong", 'every node keeps the one that it has: invalid value for parameter "work_mem": "wrong". Correct'),
+    judges("vast", "it needs 99999999 MB of shared memory"),
     # PostgreSQL has judged the file of a node before.
     judges("wrong", "+", known=hashlib.sha1(b"work_mem = wrong\n").hexdigest()),
 )
@@ -104,15 +85,7 @@ REVOKED = Row(
                                     postgresql_databases=[], postgresql_extensions=[]),
     programs={"psql": TWO_DATABASES}, hosts=("p1",), done="postgresql:///app postgresql:///it%27s")
 DIRECTORIES = (gives("given given"), gives("given", "/none"), gives("", "/none", "/none/archive"))
-PAUSES = (
-    restarts([], "pause restart resume"),
-    # It is started again with its old files.
-    restarts([], "pause restart restart resume", wanted="Unable to restart service db.service"),
-    # An earlier run was cut before it restarted the primary, or behind.
-    restarts([OURS, OURS], "pause restart resume", '"it is paused already"'),
-    goes_on([OURS, ""], "resume"),
-    # Somebody else has paused it, since this run has looked, or while one node was away.
-    restarts([], "pause restart", '"it is paused already"'),
-    restarts(["new switch"], "pause restart"),
-    goes_on([OURS, "new switch"], ""),
+TURNS = (
+    restarts("", "+", "restart p1"),
+    restarts("p1 was primary when this run began, and is lost", "the run stops here: p1 was primary", "restart p1"),
 )

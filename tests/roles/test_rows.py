@@ -6,7 +6,7 @@ from conversion import CONVERSIONS
 from files import FILES
 from firewall import NFTABLES, OPENED
 from membership import MEMBERSHIP
-from postgresql import DIRECTORIES, JUDGED, MD5, PAUSES, REVOKED
+from postgresql import DIRECTORIES, JUDGED, MD5, TURNS, REVOKED
 from refusals import REFUSALS
 from stage import outcomes
 from test_adoption import ADOPTIONS
@@ -14,7 +14,7 @@ from test_databases import LOCALES, TABLESPACES
 from test_put_back import PUT_BACK
 from update import UPDATES
 
-ROWS = (*PAUSES, *DIRECTORIES, *JUDGED, MD5, REVOKED, *STATES, *ADOPTIONS, *UPDATES, *REFUSALS, *FILES, *LOCALES,
+ROWS = (*TURNS, *DIRECTORIES, *JUDGED, MD5, REVOKED, *STATES, *ADOPTIONS, *UPDATES, *REFUSALS, *FILES, *LOCALES,
         *TABLESPACES, *OPENED, *NFTABLES, *PUT_BACK, *CONVERSIONS, *MEMBERSHIP)
 
 

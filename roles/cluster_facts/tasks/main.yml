@@ -72,7 +72,7 @@
   become: false
 
 # The files also hold private keys, which must not leave the node.
-- name: Read the certificates of the servers, the size of the disk, and what the defaults depend on
+- name: Read the certificates of the servers, the size of the smaller disk, and what the defaults depend on
   ansible.builtin.command:
     argv:
       - sh
@@ -85,14 +85,16 @@
             sed -n '/^-----BEGIN CERTIFICATE/,/^-----END CERTIFICATE/p' "$1/tls/$server.pem"
         done
         echo '|'
-        place=$2
-        until test -e "$place"; do place=$(dirname "$place"); done
-        timeout 20 df --output=size --block-size=1G "$place" | tr -dc 0-9
+        for place in "$2" "${3:-$2/pg_wal/}"; do
+          until test -e "$place"; do place=$(dirname "$place"); done
+          timeout 20 df --output=size --block-size=1G "$place" | tr -dc '0-9\n'
+        done | grep . | sort -n | head -n 1
         echo '|'
         sh -s
       - certificates
       - /etc/pgmahout
       - "{{ cluster_facts_settings.pgmahout_postgresql_data_directory | default(__cluster_facts_usual_home, true) }}"
+      - "{{ cluster_facts_settings.pgmahout_postgresql_wal_directory | default('', true) }}"
     stdin: "{{ lookup('ansible.builtin.file', 'describe_host') }}"
   register: __cluster_facts_certificates
   changed_when: false

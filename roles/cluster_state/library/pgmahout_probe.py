@@ -153,10 +153,6 @@ paused:
   description: Why automatic failover is paused on this node, empty when it is not.
   returned: always
   type: str
-pause_owner:
-  description: The owner of that pause, such as C(site). Empty without a pause, and for one of release 0.3.0 or older.
-  returned: always
-  type: str
 members:
   description:
     - The nodes in this node's cluster description, by name, each with C(id), C(address), C(slot_name) and the
@@ -445,7 +441,9 @@ def data_directory(module):
     if not os.path.isdir(path):
         return {"state": "missing"}
     entries = set(os.listdir(path)) - {"lost+found"}
-    if not entries:
+    # The services write these even after somebody has emptied the directory.
+    if entries <= {"pgsql_tmp.pgmahout", "standby.signal", "postgresql.auto.conf", "patroni.dynamic.json",
+                   "recovery_1st_stage", "pgpool_remote_start"}:
         return {"state": "empty"}
     if "PG_VERSION" not in entries:
         return {"state": "foreign"}
@@ -517,7 +515,6 @@ def main():
         firewall=active_firewall(units),
         data=data_directory(module),
         paused=reason(module, "paused.json"),
-        pause_owner=(note(module, "paused.json") or {}).get("owner", ""),
         members=members(module),
         deployed=deployed(module.params["description"]),
         deployed_rules=deployed_rules(module.params["description"]),

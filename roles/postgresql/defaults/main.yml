@@ -1,5 +1,4 @@
 ---
-postgresql_command: ""
 postgresql_files_known: {}
 postgresql_is_adopted: false
 postgresql_lacks_packages: false
@@ -7,8 +6,6 @@ postgresql_left_alone: []
 postgresql_locales: >-
   {{ postgresql_databases | selectattr('locale', 'defined') | map(attribute='locale') | unique | list }}
 postgresql_os_user: postgres
-postgresql_pauses: []
-postgresql_pause_owners: []
 postgresql_read_only: false
 postgresql_ready: true
 postgresql_restart_primary: false

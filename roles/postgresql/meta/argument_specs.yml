@@ -102,24 +102,6 @@ argument_specs:
         description:
           - Whether a pending restart may restart the primary, which interrupts writes for some seconds. Standbys are
             restarted in any case.
-      postgresql_command:
-        type: str
-        default: ""
-        description: >-
-          The pgmahout binary on the controller, used to pause failover while the primary restarts. If empty, as in the
-          role C(operation).
-      postgresql_pauses:
-        type: list
-        elements: str
-        default: []
-        description: >-
-          The reason of the failover pause on each paused node. A pause left by an interrupted run of this role is
-          ended.
-      postgresql_pause_owners:
-        type: list
-        elements: str
-        default: []
-        description: The owner of each of those pauses. An empty one is told by its reason.
       postgresql_secure_logging:
         type: bool
         default: true

@@ -13,7 +13,7 @@
     that:
       - __postgresql_tablespaces.stdout | length == 0
     fail_msg: >-
-      pgmahout_tablespaces: on {{ inventory_hostname }} {{ __postgresql_tablespaces.stdout_lines | join(', ') }} cannot
+      On {{ inventory_hostname }} {{ __postgresql_tablespaces.stdout_lines | join(', ') }} cannot
       be given to PostgreSQL: it is a top-level path, or belongs to another user, or is not empty. Nothing was changed.
-      Name a new directory below it.
+      Name a new directory below it in pgmahout_tablespaces or pgmahout_postgresql_wal_directory.
     quiet: true

@@ -15,7 +15,7 @@
   vars:
     __postgresql_there: "{{ postgresql_files_known[item.path] | default({}) }}"
 
-- name: Create the directories of the tablespaces
+- name: Create the directories of the tablespaces and the WAL
   pgmahout_place:
     path: "{{ item }}"
     owner: "{{ postgresql_os_user }}"
@@ -96,13 +96,6 @@
   when:
     - __postgresql_was_running | bool
     - not postgresql_is_adopted
-
-# That run was interrupted during the primary's restart. No restart may be pending by now, so this is a separate task.
-- name: Resume automatic failover that an earlier run left paused
-  ansible.builtin.include_tasks: resume.yml
-  when:
-    - __postgresql_is_primary | bool
-    - __postgresql_was_left_paused | bool
 
 - name: Create the roles, databases and extensions on the primary
   ansible.builtin.include_tasks: objects.yml

@@ -145,16 +145,7 @@ __postgresql_files_query: >-
   select concat('pg_hba.conf:', line_number, ': ', error) from pg_hba_file_rules where error is not null) e))
 __postgresql_is_run_by_manager: >-
   {{ postgresql_layout.manager_service | default('') == postgresql_layout.postgresql_service }}
-# A delayed standby streams again only when it has replayed what it has.
-__postgresql_back_query: >-
-  select not pg_is_in_recovery() or exists (select from pg_stat_wal_receiver where status = 'streaming')
-  or {{ inventory_hostname in postgresql_cluster.nodes | default([]) | selectattr('delay_seconds', 'defined')
-  | map(attribute='name') }}
-# A run ends only a pause that an earlier run has left. Releases up to 0.3.0 stored no owner, only that reason.
-__postgresql_was_left_paused: >-
-  {{ postgresql_pause_owners | unique | list == ['site']
-  or postgresql_pause_owners | select | list == []
-  and postgresql_pauses | unique | list == ['site.yml restarts the primary for its new parameters'] }}
+__postgresql_of_turn: "{{ hostvars[postgresql_turn].__postgresql_restarted }}"
 __postgresql_initdb:
   - "{{ postgresql_layout.postgresql_bin }}/initdb"
   - --pgdata={{ __postgresql_new_data }}

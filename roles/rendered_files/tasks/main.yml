@@ -9,6 +9,10 @@
     secure_logging: "{{ rendered_files_secure_logging }}"
   register: __rendered_files_copied
 
+- name: Keep the automatic repairs away while the services take their new files
+  ansible.builtin.import_tasks: at_work.yml
+  when: __rendered_files_copied.news | length > 0
+
 - name: "Notify the services of their new files of stage {{ rendered_files_stage }}"
   ansible.builtin.debug:
     msg: "{{ item.path }} {{ item.why }}"

@@ -1,5 +1,6 @@
 ---
 system_files_known: {}
+system_wal_directory: ""
 system_time_sync: true
 system_sysctl:
   vm.swappiness: "1"

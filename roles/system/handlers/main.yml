@@ -13,9 +13,7 @@
   register: __system_restored
   changed_when: __system_restored.stdout | length > 0
   failed_when: __system_restored.rc != 0 and 'No such file' not in __system_restored.stderr
-  loop:
-    - "{{ system_data_directory }}"
-    - "{{ system_archive_directory }}"
+  loop: "{{ [system_data_directory, system_archive_directory, system_wal_directory] | select | list }}"
 
 - name: Load the network's parameters
   ansible.builtin.command:

@@ -11,6 +11,10 @@ argument_specs:
         type: str
         required: true
         description: Directory of archived WAL.
+      system_wal_directory:
+        type: str
+        default: ""
+        description: Directory of the WAL, if it is outside the data directory.
       system_units:
         type: dict
         required: true

@@ -9,9 +9,7 @@
     target: "{{ item }}(/.*)?"
     setype: postgresql_db_t
     state: present
-  loop:
-    - "{{ system_data_directory }}"
-    - "{{ system_archive_directory }}"
+  loop: "{{ [system_data_directory, system_archive_directory, system_wal_directory] | select | list }}"
   notify: Give the directories their SELinux type
 
 - name: Let HAProxy use the cluster's ports

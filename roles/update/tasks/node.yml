@@ -4,6 +4,11 @@
   ansible.builtin.import_tasks: hand_over.yml
   when: "'postgresql' in update_node.restarts"
 
+- name: Keep the automatic repairs away
+  ansible.builtin.include_role:
+    name: rendered_files
+    tasks_from: at_work
+
 - name: Update the pgmahout package
   ansible.builtin.include_role:
     name: tools
@@ -85,6 +90,12 @@
     operation_command: "{{ update_command }}"
     operation_timeout: "{{ update_wait_seconds }}"
   when: "'postgresql' in update_node.restarts"
+
+- name: Let the automatic repairs in again
+  ansible.builtin.file:
+    path: /run/pgmahout-run
+    state: absent
+  changed_when: false
 
 - name: Reboot if that is needed now
   when: update_system | bool

@@ -18,19 +18,35 @@
   changed_when: true
   when: update_cluster.proxy is defined
 
-- name: Stop the primary, so that no standby takes its place
-  ansible.builtin.include_tasks: stop_primary.yml
-  when: __update_stays_primary | bool
+# Ansible skips "always" for a host that it has given up.
+- name: Reboot the host, and leave no pause behind
+  ignore_unreachable: "{{ __update_stays_primary | bool }}"
+  block:
+    - name: Stop the primary, so that no standby takes its place
+      ansible.builtin.import_tasks: stop_primary.yml
+      when: __update_stays_primary | bool
 
-- name: Reboot the host
-  ansible.builtin.reboot:
-    msg: Rebooted by pgmahout
-    reboot_timeout: "{{ update_reboot_seconds }}"
-    search_paths: [/usr/sbin, /sbin, /usr/bin]
+    - name: Reboot the host
+      ansible.builtin.reboot:
+        msg: Rebooted by pgmahout
+        reboot_timeout: "{{ update_reboot_seconds }}"
+        search_paths: [/usr/sbin, /sbin, /usr/bin]
 
-- name: Start the primary again
-  ansible.builtin.include_tasks: start_primary.yml
-  when: __update_stays_primary | bool
+    - name: Start the primary again
+      ansible.builtin.import_tasks: start_primary.yml
+      when: __update_stays_primary | bool
+  always:
+    - name: Resume automatic failover
+      ansible.builtin.include_role:
+        name: operation
+        apply:
+          delegate_to: localhost
+          become: false
+      vars:
+        operation_name: resume
+        operation_words: []
+        operation_command: "{{ update_command }}"
+      when: __update_stays_primary | bool
 
 - name: Wait until the cluster could spare a node again
   ansible.builtin.include_role:

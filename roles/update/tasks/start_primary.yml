@@ -13,14 +13,3 @@
   until: __update_started.stdout | default('') == 'f'
   retries: "{{ update_reboot_seconds }}"
   delay: 1
-
-- name: Resume automatic failover
-  ansible.builtin.include_role:
-    name: operation
-    apply:
-      delegate_to: localhost
-      become: false
-  vars:
-    operation_name: resume
-    operation_words: []
-    operation_command: "{{ update_command }}"

@@ -11,6 +11,18 @@ public class Client {
     pool.setUsername(System.getenv("PGUSER"));
     pool.setPassword(System.getenv("PGPASSWORD"));
     pool.setMaximumPoolSize(1);
+    while (System.getenv("LISTENS") != null) {
+      try (Connection session = pool.getConnection()) {
+        session.createStatement().execute("listen news");
+        System.out.println("ok 0");
+        while (true) {
+          session.unwrap(org.postgresql.PGConnection.class).getNotifications(0);
+        }
+      } catch (SQLException error) {
+        System.out.println("no " + error.getSQLState());
+      }
+      Thread.sleep(600);
+    }
     boolean inTransactions = System.getenv("IN_TRANSACTIONS") != null;
     for (int number = 1;; ++number) {
       try (Connection session = pool.getConnection();

@@ -9,6 +9,14 @@ import asyncpg
 IN_TRANSACTIONS = "IN_TRANSACTIONS" in os.environ
 
 
+async def listen(session):
+    ended = asyncio.Event()
+    session.add_termination_listener(lambda _: ended.set())
+    await session.add_listener("news", print)
+    print("ok 0", flush=True)
+    await ended.wait()
+
+
 async def write(name, words):
     number, session = 0, None
     while True:
@@ -16,6 +24,8 @@ async def write(name, words):
         try:
             if session is None:
                 session = await eval(f"asyncpg.connect({words})")
+            if "LISTENS" in os.environ:
+                await listen(session)
             if IN_TRANSACTIONS:
                 await session.execute("begin")
             await session.execute("insert into written values ($1, $2) returning ballast(client)", name, number)

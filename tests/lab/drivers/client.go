@@ -32,6 +32,12 @@ func main() {
 		if session == nil {
 			session, err = pgx.Connect(context.Background(), os.Args[2])
 		}
+		if err == nil && os.Getenv("LISTENS") != "" {
+			if _, err = session.Exec(context.Background(), "listen news"); err == nil {
+				fmt.Println("ok 0")
+				_, err = session.WaitForNotification(context.Background())
+			}
+		}
 		around("begin")
 		if err == nil {
 			_, err = session.Exec(context.Background(), "insert into written values ($1, $2) returning ballast(client)", os.Args[1], number)

@@ -6,6 +6,11 @@ $session = null;
 for ($number = 1;; ++$number) {
     try {
         $session ??= new PDO("pgsql:$words", options: [PDO::PGSQL_ATTR_DISABLE_PREPARES => $inTransactions]);
+        if (getenv('LISTENS')) {
+            $session->exec('listen news');
+            echo "ok 0\n";
+            $session->pgsqlGetNotify(PDO::FETCH_ASSOC, 600000);
+        }
         $inTransactions && $session->beginTransaction();
         $session->prepare('insert into written values (?, ?) returning ballast(client)')->execute([$name, $number]);
         $inTransactions && $session->query('select pg_sleep(0.05)') && $session->commit();

@@ -7,6 +7,11 @@ session = nil
 (1..).each do |number|
   begin
     session ||= PG.connect(words)
+    if ENV['LISTENS']
+      session.exec('listen news')
+      puts 'ok 0'
+      session.wait_for_notify
+    end
     session.exec('begin') if ENV['IN_TRANSACTIONS']
     session.exec_params('insert into written values ($1, $2) returning ballast(client)', [name, number])
     ['select pg_sleep(0.05)', 'commit'].each { |statement| session.exec(statement) } if ENV['IN_TRANSACTIONS']

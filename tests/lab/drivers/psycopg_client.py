@@ -2,6 +2,7 @@
 
 import importlib
 import os
+import select
 import sys
 import time
 
@@ -17,6 +18,13 @@ while True:
             session.autocommit = not in_transactions
             if module == "psycopg" and "UNPREPARED" in os.environ:
                 session.prepare_threshold = None
+        if "LISTENS" in os.environ:
+            session.cursor().execute("listen news")
+            print("ok 0", flush=True)
+            while module == "psycopg2":
+                select.select([session], [], [])
+                session.poll()
+            next(session.notifies())
         session.cursor().execute("insert into written values (%s, %s) returning ballast(client)", (name, number))
         if in_transactions:
             session.cursor().execute("select pg_sleep(0.05)")

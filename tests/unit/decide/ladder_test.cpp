@@ -191,7 +191,18 @@ TEST_CASE("an error about our own role says nothing of the clients") {
   CHECK(observe::probe_with({.what = R"(could not open file "global/1262": Permission denied)",
                              .sqlstate = "42501"}) == Probe::fails);
   CHECK(probe("53300") == Probe::declined);
+  CHECK(probe("54000") == Probe::declined);
+  CHECK(observe::probe_with({.what = "no more connections allowed (max_client_conn)",
+                             .sqlstate = "08P01"}) == Probe::declined);
+  CHECK(observe::probe_with({.what = "konnte Datei »global/1262« nicht öffnen: Keine Berechtigung",
+                             .sqlstate = "42501"}) == Probe::fails);
   CHECK(probe("57P03") == Probe::absent);
   CHECK(probe("XX001") == Probe::fails);
   CHECK(observe::probe_with({.kind = model::ErrorKind::no_answer}) == Probe::silent);
+}
+
+TEST_CASE("a full PgBouncer is not restarted, and keeps the address") {
+  const model::PortOutcomes ports{.pooler = port_failing(Probe::declined, 60000, true)};
+  CHECK(decide::decide_helper({.ports = ports}) == HelperStep::nothing);
+  CHECK_FALSE(decide::judge_door(ports).is_worse);
 }

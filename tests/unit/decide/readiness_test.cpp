@@ -138,7 +138,7 @@ TEST_CASE("a logical slot arrives if the successor has a usable copy") {
   const model::SlotUse slot{.name = "cdc", .active = true, .logical = true};
   auto& own = reported.server(0).slots.emplace_back(slot);
   const auto obstacle = [&] {
-    return decide::judge_status(cluster, reported.reports).logical_slots.at(0).obstacle;
+    return decide::judge_status(cluster, reported.reports).slots.at(0).obstacle;
   };
   CHECK(obstacle() == "pgmahout_logical_slots is off");
   cluster.postgresql.logical_slots = true;
@@ -209,4 +209,15 @@ TEST_CASE("a primary goes alone only if another host can record it, or as the su
   CHECK_FALSE(decide::propose_going_alone(evidence()).allowed());
   CHECK(decide::propose_survivor(evidence(), "n0").allowed());
   CHECK_FALSE(decide::propose_survivor(evidence(), "n1").allowed());
+}
+
+TEST_CASE("another program's physical slot stops a switchover until the successor has its copy") {
+  Reported reported;
+  const model::SlotUse slot{.name = "barman", .active = true};
+  reported.server(0).slots.push_back(slot);
+  auto& copy = reported.server(1).slots.emplace_back(slot);
+  CHECK_FALSE(change_to_n1(reported, true, false).allowed());
+  CHECK(change_to_n1(reported, true, true).left_behind.back() == "the physical slot barman");
+  copy.synced = true;
+  CHECK(change_to_n1(reported, true, false).allowed());
 }

@@ -410,3 +410,40 @@ TEST_CASE("a primary with a damaged page should be switched over") {
   reported.node(0).troubles = {{.topic = model::kPagesTrouble, .what = "a damaged page"}};
   CHECK(judged(reported).findings.at(0).next.starts_with("pgmahout switchover"));
 }
+
+TEST_CASE("while an operation has stopped the primary, all advice is to finish it") {
+  Reported reported;
+  reported.stop(0);
+  for (int id = 0; id < 3; ++id) reported.node(id).pause = model::Pause{.owner = model::kByRestore};
+  const auto findings = judged(reported).findings;
+  CHECK(findings.front().next.contains("run the restore again"));
+  CHECK(findings.front().severity == Severity::critical);
+  for (const auto& finding : findings)
+    for (const char* harmful : {"pgmahout failover", "pgmahout resume", "pgmahout rejoin"})
+      CHECK_FALSE(finding.next.contains(harmful));
+}
+
+TEST_CASE("a primary without a free connection is named, and so is the role") {
+  Reported reported;
+  reported.node(0).server = std::unexpected(model::Error{.what = "too many clients already"});
+  reported.node(0).ran_as_primary = true;
+  reported.node(0).troubles = {{.topic = model::kConnectionsTrouble, .what = "the role app"}};
+  const auto status = judged(reported);
+  CHECK(status.primary == "n0");
+  CHECK(status.findings.front().what == "the role app");
+  for (const auto& finding : status.findings)
+    CHECK_FALSE(finding.next.contains("pgmahout failover"));
+}
+
+TEST_CASE("a slot that nobody uses is named with the WAL and the rows that it keeps") {
+  Reported reported;
+  auto& slot = reported.server(0).slots.emplace_back(
+      model::SlotUse{.name = "barman", .retained_bytes = 3 << 20, .xmin_age = 7});
+  reported.server(1).slots.push_back(slot);
+  REQUIRE(judged(reported).findings.size() == 1);
+  CHECK(judged(reported).findings.front().what.contains(
+      "physical slot barman: it keeps 3 MiB of WAL, and in all tables the dead rows of 7"));
+  CHECK(severity_of(judged(reported), "slot.unused", "n0") == Severity::note);
+  slot.xmin_age = 20'000'000;
+  CHECK(severity_of(judged(reported), "slot.unused", "n0") == Severity::warning);
+}

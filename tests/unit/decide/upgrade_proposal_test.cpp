@@ -217,3 +217,12 @@ TEST_CASE("a record of an upgrade is read back, unless it could cost the data in
     CHECK_FALSE(model::parse_upgrade_record(changed).has_value());
   }
 }
+
+TEST_CASE("an upgrade waits until the indexes are known to be in order") {
+  for (const char* topic :
+       {model::kIndexesTrouble, model::kSortingTrouble, model::kUncomparedTrouble}) {
+    Upgraded cluster;
+    cluster.reported.node(1).troubles = {{.topic = topic, .what = "de-x-icu"}};
+    CHECK(cluster.failed({.to = 17}).contains("upgrade.sorting"));
+  }
+}

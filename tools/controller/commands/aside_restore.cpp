@@ -133,6 +133,8 @@ model::ExitCode restore_dump(const RestoreOptions& options, Access& access) {
   DumpOutput out(options.out);
   if (!out.is_good()) return refuse({cannot_write(options.out)});
   AsideRestore beside(options, access);
+  // Beside a table that exists, psql would go on and set its sequence back.
+  out.write("\\set ON_ERROR_STOP on\n");
   std::string tables;
   for (const auto& table : options.tables) tables += table + "\n";
   const auto answer = agent::from_wire<agent::RestoredAnswer>(
@@ -142,6 +144,17 @@ model::ExitCode restore_dump(const RestoreOptions& options, Access& access) {
   if (!out.finish()) return refuse({cannot_write(options.out)});
   const auto& last = answer->last_commit;
   std::cerr << "dumped" << (last.empty() ? "" : ", up to the commit of " + last) << "\n";
+  return model::ExitCode::ok;
+}
+
+model::ExitCode restore_table(const RestoreOptions& options, Access& access) {
+  AsideRestore beside(options, access);
+  const auto answer = agent::from_wire<agent::TableAnswer>(
+      beside.order(agent::TableRequest{{}, options.database, options.tables.front(), options.as}));
+  if (!answer) return refuse({answer.error()});
+  std::cout << answer->made
+            << (answer->last_commit.empty() ? "" : "; up to the commit of " + answer->last_commit)
+            << "\n";
   return model::ExitCode::ok;
 }
 

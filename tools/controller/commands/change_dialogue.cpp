@@ -1,6 +1,9 @@
 #include "change_dialogue.hpp"
 
+#include <fmt/format.h>
+
 #include <iostream>
+#include <ranges>
 
 #include "commands.hpp"
 #include "controller/agent/ask_agents.hpp"
@@ -89,9 +92,45 @@ void rehearse_at(Access& access, const model::Node& node, const std::stop_token&
                        {.node = node.name}));
 }
 
+void foresee_restarts(Access& access, const decide::Evidence& evidence,
+                      const std::vector<std::string>& names, const std::stop_token& stop,
+                      model::Proposal& proposal) {
+  if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
+  const auto servers = evidence.nodes_where([&](const auto& all, const model::Node& node) {
+    return node.has_server() && !all.is_silent(node) &&
+           (names.empty() || std::ranges::contains(names, node.name));
+  });
+  const ports::Deadline deadline(access.clock(), 2 * kRehearsalTimeout, stop);
+  const auto answers = ports::at_once(access.runner(), servers, [&](const std::string& name) {
+    return agent::call(access.reach(), *access.cluster().find(name),
+                       {{"operation", "foresee-restart"}}, deadline);
+  });
+  for (const auto& [name, answer] : std::views::zip(servers, answers)) {
+    const auto told = answer.value_or(nlohmann::json::object());
+    if (const auto obstacle = model::field<std::string>(told, "obstacle", ""); !obstacle.empty())
+      proposal.preconditions.push_back(
+          decide::holds_unless("server.starts", obstacle, {.node = name}));
+    if (const auto why =
+            answer ? model::field<std::string>(told, "untried", "") : answer.error().what;
+        !why.empty())
+      proposal.notes.push_back(fmt::format("the next start on {} was not tried: {}", name, why));
+    for (const auto& work : model::texts_in(told, "work"))
+      proposal.notes.push_back(fmt::format("this ends on {}: {}", name, work));
+  }
+}
+
+void foresee_update(Access& access, const decide::Evidence& evidence, const std::stop_token& stop,
+                    model::Proposal& proposal) {
+  std::vector<std::string> names;
+  for (const auto& each : proposal.update.value_or(model::Update{}).nodes)
+    if (each.postgresql || each.host) names.push_back(each.node);
+  if (!names.empty()) foresee_restarts(access, evidence, names, stop, proposal);
+}
+
 void add_slot_loss_option(CLI::App& command, bool& allowed) {
-  command.add_flag("--allow-slot-loss", allowed,
-                   "Change the primary even though its logical slots are lost");
+  command.add_flag(
+      "--allow-slot-loss", allowed,
+      "Change the primary even though the replication slots of other programs are lost");
 }
 
 void add_unlogged_loss_option(CLI::App& command, bool& allowed) {

@@ -47,11 +47,22 @@ void rehearse_from(Access& access, const model::Node& node, const std::stop_toke
 void rehearse_at(Access& access, const model::Node& node, const std::stop_token& stop,
                  model::Proposal& proposal);
 
+/// Has those servers try their next start, and adds the long work that their stop would end. No
+/// names: all servers.
+void foresee_restarts(Access& access, const decide::Evidence& evidence,
+                      const std::vector<std::string>& names, const std::stop_token& stop,
+                      model::Proposal& proposal);
+
+/// The same for the servers that the proposal's update or reboot stops.
+void foresee_update(Access& access, const decide::Evidence& evidence, const std::stop_token& stop,
+                    model::Proposal& proposal);
+
 /// How a command changes the primary.
 struct PrimaryChange {
   bool is_orderly = true;  ///< the old primary sends all its WAL before it stops
   bool allow_slot_loss = false;
   bool allow_unlogged_loss = false;
+  bool allow_missing_libraries = false;  ///< at another site
 };
 
 /// Adds --allow-slot-loss to a command that changes the primary.

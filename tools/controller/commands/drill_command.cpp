@@ -136,6 +136,8 @@ class DrillCommand {
                       .allow_slot_loss = options_.allow_slot_loss,
                       .allow_unlogged_loss = options_.allow_unlogged_loss},
                      stop_.token(), proposal);
+    foresee_restarts(access_, decide::gather(access_.cluster(), reports), {}, stop_.token(),
+                     proposal);
     if (!options_.json) std::cout << report::proposal_text(proposal, report::stdout_style());
     if (!proposal.allowed()) return end_without(proposal, unhealthy(proposal));
     if (options_.dry_run) return end_without(proposal, std::nullopt);

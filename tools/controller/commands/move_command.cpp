@@ -136,6 +136,7 @@ model::Proposal proposal_to_move(const MoveOptions& options, Access& access,
   ask_what_stays(access, evidence,
                  {.allow_slot_loss = true, .allow_unlogged_loss = options.allow_unlogged_loss},
                  stop, proposal);
+  foresee_restarts(access, evidence, {}, stop, proposal);
   return proposal;
 }
 

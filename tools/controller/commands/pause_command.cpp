@@ -16,7 +16,6 @@ constexpr ports::Duration kPauseTimeout{5000};
 struct PauseOptions {
   ChangeOptions change;
   std::string reason;
-  std::string owner = model::kByPerson;
   bool pause = true;
 };
 
@@ -37,8 +36,7 @@ model::Result<model::ChangeResult> send_to_all(const PauseOptions& options, Acce
       return agent::call(access.reach(), node, request, deadline);
     };
     if (!options.pause) return model::without_value(send({{"operation", "resume"}}));
-    return model::without_value(
-        agent::order_pause(send, {.reason = options.reason, .owner = options.owner}));
+    return model::without_value(agent::order_pause(send, {.reason = options.reason}));
   });
   std::vector<std::string> missed;
   for (std::size_t index = 0; index < nodes.size(); ++index) {
@@ -79,8 +77,6 @@ void add_pause(CLI::App& app, Action& action) {
   const auto options = std::make_shared<PauseOptions>();
   add_change_options(*command, options->change);
   command->add_option("--reason", options->reason, "Reason to show in pgmahout status");
-  // For site.yml.
-  command->add_option("--owner", options->owner)->group("");
   command->callback([options, &action] { action = [options] { return pause(*options); }; });
 }
 

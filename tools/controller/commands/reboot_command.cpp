@@ -52,6 +52,7 @@ model::ExitCode reboot_hosts(const RebootOptions& options) {
                    {.allow_slot_loss = options.allow_slot_loss,
                     .allow_unlogged_loss = options.allow_unlogged_loss},
                    stop.token(), change.proposal);
+  foresee_update(access, evidence, stop.token(), change.proposal);
   change.make = [&]() -> model::Result<model::ChangeResult> {
     auto task = playbook_task(*site, load, access.cluster());
     task.instead = "playbooks/rolling_reboot.yml";

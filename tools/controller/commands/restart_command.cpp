@@ -69,9 +69,10 @@ class Restart {
     if (!decide::servers_to_revive(request).empty()) return proposal;
     const auto order = decide::restart_order(request);
     for (const auto* node : order.standbys) rehearse_at(access_, *node, stop_.token(), proposal);
+    const auto evidence = decide::gather(request.cluster, request.reports);
+    foresee_restarts(access_, evidence, request.names, stop_.token(), proposal);
     if (order.primary == nullptr) return proposal;
     if (in_place_ && !options_.in_place) proposal.notes.emplace_back(decide::kKeepsUnloggedRows);
-    const auto evidence = decide::gather(request.cluster, request.reports);
     if (const auto* acting = request.in_place ? order.primary : evidence.leader)
       rehearse_from(access_, *acting, stop_.token(), proposal);
     if (!request.in_place)

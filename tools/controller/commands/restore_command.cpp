@@ -12,6 +12,17 @@ bool names_moment(const RestoreOptions& options) {
   return options.latest || !options.time.empty() || !options.name.empty() || !options.lsn.empty();
 }
 
+model::Result<void> check_table_beside(const RestoreOptions& options) {
+  constexpr std::size_t kLongestName = 63;
+  if (options.database.empty() || options.tables.size() != 1)
+    return std::unexpected(wrong_target("--as needs --database and one --table"));
+  if (!options.out.empty() || !options.directory.empty())
+    return std::unexpected(wrong_target("--as cannot be combined with --out or --aside"));
+  if (options.as.size() > kLongestName)
+    return std::unexpected(wrong_target("the name after --as is longer than 63 bytes"));
+  return {};
+}
+
 // A restore of the whole cluster has no default target: the user must name one.
 model::Result<void> check_way(const RestoreOptions& options) {
   if (options.undo && options.cancel)
@@ -32,8 +43,10 @@ model::Result<void> check_way(const RestoreOptions& options) {
   if (!is_whole && options.allow_data_loss)
     return std::unexpected(
         wrong_target("--allow-data-loss applies only to a restore of the whole cluster"));
+  if (!options.as.empty()) return check_table_beside(options);
   if (options.database.empty() != options.out.empty())
-    return std::unexpected(wrong_target("a dump needs both --database and --out FILE"));
+    return std::unexpected(wrong_target("a dump needs both --database and --out FILE",
+                                        "to get a table into the live database, use --as NAME"));
   if (!options.tables.empty() && options.database.empty())
     return std::unexpected(wrong_target("--table needs --database"));
   if (!options.database.empty() && !options.directory.empty())
@@ -47,6 +60,7 @@ model::ExitCode restore(const RestoreOptions& options) {
   auto checked = check_way(options);
   if (checked) checked = check_target(options, **access);
   if (!checked) return refuse({checked.error()});
+  if (!options.as.empty()) return restore_table(options, **access);
   if (!options.database.empty()) return restore_dump(options, **access);
   if (options.directory.empty()) return restore_whole(options, **access);
   return restore_aside(options, **access);
@@ -62,7 +76,7 @@ void add_restore(CLI::App& app, Action& action) {
   command->footer(
       "example: pgmahout restore --aside /data1/pgsql/15/yesterday --to-time "
       "'2026-12-20 17:00:00+01:00' -i inventories/mine\n"
-      "dump one table: pgmahout restore --database shop --table orders --out orders.sql "
+      "get deleted rows back: pgmahout restore --database shop --table orders --as orders_before "
       "--to-time '2026-12-20 17:00:00+01:00' -i inventories/mine\n"
       "restore the whole cluster: pgmahout restore --to-time '2026-12-20 17:00:00+01:00' -i "
       "inventories/mine\n"
@@ -78,6 +92,9 @@ void add_restore(CLI::App& app, Action& action) {
   command->add_option("--table", options->tables,
                       "Dump only this table, or those matching a pg_dump pattern; repeatable");
   command->add_option("--out", options->out, "File for the dump, or - for standard output");
+  command->add_option("--as", options->as,
+                      "Put the earlier table into the live database under this name, beside the "
+                      "present one; nothing else changes there");
   command->add_option("--on", options->node, "Node to restore on (default: a streaming standby)");
   command->add_option("--of", options->lost,
                       "Use the backups of a lost cluster: its system identifier, or last for the "

@@ -34,11 +34,14 @@ struct RestoreOptions {
   std::string database;             ///< database to dump; empty: none
   std::vector<std::string> tables;  ///< tables to dump, as pg_dump patterns; empty: all
   std::string out;                  ///< file for the dump; "-": standard output
+  std::string as;                   ///< name of the earlier table in the live database
   bool undo = false;
   bool cancel = false;
 
   /// Whether the cluster itself is restored, and not a private server.
-  [[nodiscard]] bool is_whole() const { return directory.empty() && database.empty(); }
+  [[nodiscard]] bool is_whole() const {
+    return directory.empty() && database.empty() && as.empty();
+  }
 };
 
 [[nodiscard]] model::Error wrong_target(std::string what, std::string hint = "");
@@ -100,6 +103,9 @@ class RestoreSteps {
 
 /// Writes a dump of one database as it was at the recovery target.
 [[nodiscard]] model::ExitCode restore_dump(const RestoreOptions& options, Access& access);
+
+/// Puts one table as it was at the recovery target into the live database, under another name.
+[[nodiscard]] model::ExitCode restore_table(const RestoreOptions& options, Access& access);
 
 /// Restores the whole cluster, undoes such a restore, or cancels an interrupted one.
 [[nodiscard]] model::ExitCode restore_whole(const RestoreOptions& options, Access& access);

@@ -8,10 +8,12 @@
 
 #include "commands.hpp"
 #include "controller/agent/site_change.hpp"
+#include "controller/decide/changes/preconditions.hpp"
 #include "controller/decide/changes/site_proposal.hpp"
 #include "controller/render/foreign_admission.hpp"
 #include "decide/status/site_status.hpp"
 #include "inventory_options.hpp"
+#include "model/json.hpp"
 #include "observe/sites_json.hpp"
 #include "ports/salt.hpp"
 #include "ports/signal_stop.hpp"
@@ -36,6 +38,7 @@ struct SiteOptions {
   bool allow_slot_loss = false;
   bool allow_unlogged_loss = false;
   bool allow_other_sorting = false;
+  bool allow_missing_libraries = false;
   bool if_new = false;
 };
 
@@ -129,6 +132,29 @@ model::ChangeResult leads_now(const model::Cluster& cluster, const model::Node& 
       .primary = primary.name};
 }
 
+// Any server that runs may be the one that is promoted.
+void ask_what_site_lacks(Access& access, const decide::Evidence& site, bool is_allowed,
+                         const std::stop_token& stop, model::Proposal& proposal) {
+  if (!proposal.allowed() || !proposal.nothing_to_do.empty()) return;
+  const auto servers = site.nodes_where([](const decide::Evidence& all, const model::Node& node) {
+    return node.may_lead() && all.server(node) != nullptr;
+  });
+  auto lacks = ports::at_once(access.runner(), servers, [&](const std::string& name) {
+    const auto found =
+        agent::call(access.reach(), *access.cluster().find(name), {{"operation", "lacks"}},
+                    {access.clock(), kSiteSettleTime, stop})
+            .transform(
+                [](const nlohmann::json& answer) { return model::texts_in(answer, "lacks"); });
+    if (!found) return name + " cannot tell: " + found.error().what;
+    return found->empty() ? "" : name + " lacks " + decide::listed(*found);
+  });
+  std::erase(lacks, "");
+  if (servers.empty()) lacks.emplace_back("none of its servers runs, so none can tell");
+  if (is_allowed) proposal.notes.append_range(lacks);
+  proposal.preconditions.push_back(decide::holds_unless(
+      "site.has_needs", is_allowed ? "" : fmt::format("{}", fmt::join(lacks, "; "))));
+}
+
 model::ExitCode site_switchover(const SiteOptions& options, Access& from) {
   const auto to = open_other_site(options.change.access, options.other);
   if (!to) return refuse(to.error());
@@ -136,9 +162,10 @@ model::ExitCode site_switchover(const SiteOptions& options, Access& from) {
   const SitePair sites{from, **to, stop.token(), options.allow_other_sorting};
   return confirm_and_apply(
       options.change,
-      {.proposal =
-           propose_switchover_of(sites, {.allow_slot_loss = options.allow_slot_loss,
-                                         .allow_unlogged_loss = options.allow_unlogged_loss}),
+      {.proposal = propose_switchover_of(
+           sites, {.allow_slot_loss = options.allow_slot_loss,
+                   .allow_unlogged_loss = options.allow_unlogged_loss,
+                   .allow_missing_libraries = options.allow_missing_libraries}),
        .question = "Let " + sites.to.cluster().name + " lead? Clients must reconnect to it.",
        .make = [&] { return switch_sites(sites, options.change); },
        .stop = stop.token()});
@@ -150,7 +177,10 @@ model::ExitCode site_promote(const SiteOptions& options, Access& access) {
   const auto others = ask_about_other_site(access, reports, stop.token());
   const auto site = decide::gather(access.cluster(), reports);
   auto proposal = decide::propose_site_promotion(site, others, options.allow_data_loss);
-  if (site.primary == nullptr) ask_what_stays(access, site, {}, stop.token(), proposal);
+  if (site.primary == nullptr) {
+    ask_what_stays(access, site, {}, stop.token(), proposal);
+    ask_what_site_lacks(access, site, options.allow_missing_libraries, stop.token(), proposal);
+  }
   const auto promote = [&]() -> SiteResult {
     const auto primary =
         agent::promote_site(crew_of(access, stop.token(), &reports), options.allow_data_loss,
@@ -294,12 +324,15 @@ model::Proposal propose_switchover_of(const SitePair& sites, const PrimaryChange
   sites.from.runner().run(
       {[&] { here = sites.from.poll(sites.stop); }, [&] { there = sites.to.poll(sites.stop); }});
   const auto from = decide::gather(sites.from.cluster(), here);
-  auto proposal = decide::propose_site_switchover(from, decide::gather(sites.to.cluster(), there),
-                                                  change.allow_slot_loss);
-  if (from.primary != nullptr)
-    ask_what_stays(sites.from, from,
-                   {.allow_slot_loss = true, .allow_unlogged_loss = change.allow_unlogged_loss},
-                   sites.stop, proposal);
+  const auto to = decide::gather(sites.to.cluster(), there);
+  auto proposal = decide::propose_site_switchover(from, to, change.allow_slot_loss);
+  if (from.primary == nullptr) return proposal;
+  ask_what_stays(sites.from, from,
+                 {.allow_slot_loss = true, .allow_unlogged_loss = change.allow_unlogged_loss},
+                 sites.stop, proposal);
+  ask_what_site_lacks(sites.to, to, change.allow_missing_libraries, sites.stop, proposal);
+  foresee_restarts(sites.from, from, {}, sites.stop, proposal);
+  foresee_restarts(sites.to, to, {}, sites.stop, proposal);
   return proposal;
 }
 
@@ -350,6 +383,8 @@ void add_site(CLI::App& app, Action& action) {
   add_slot_loss_option(*command, options->allow_slot_loss);
   add_unlogged_loss_option(*command, options->allow_unlogged_loss);
   add_other_sorting_option(*command, options->allow_other_sorting);
+  command->add_flag("--allow-missing-libraries", options->allow_missing_libraries,
+                    "Let a site lead that lacks locales or libraries which the data need");
   command->add_flag("--allow-data-loss", options->allow_data_loss,
                     "promote: without proof that all WAL has arrived. follow: although this site "
                     "has data of its own");

@@ -66,6 +66,7 @@ class Switchover {
                    {.allow_slot_loss = options_.allow_slot_loss,
                     .allow_unlogged_loss = options_.allow_unlogged_loss},
                    stop_.token(), proposal);
+    foresee_restarts(access_, evidence, {proposal.from}, stop_.token(), proposal);
     change_.proposal = std::move(proposal);
   }
 

@@ -64,6 +64,8 @@ class UpdateCommand {
                      {.allow_slot_loss = options_.allow_slot_loss,
                       .allow_unlogged_loss = options_.allow_unlogged_loss},
                      stop_.token(), change.proposal);
+    foresee_update(access_, decide::gather(access_.cluster(), reports), stop_.token(),
+                   change.proposal);
     return confirm_and_apply(options_.change, change);
   }
 

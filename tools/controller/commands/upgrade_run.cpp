@@ -84,9 +84,14 @@ class UpgradeRun {
     if (wanted && all_answer && decide::needs_check(wish.phase, record_))
       answers_ = ask_all("check", kUpgradeCheckTimeout);
     const auto reports = access_.poll(stop_.token());
-    const auto* primary = decide::gather(access_.cluster(), reports).primary;
-    primary_ = primary == nullptr ? "" : primary->name;
-    return decide::plan_upgrade({access_.cluster(), reports, wish, answers_});
+    const auto evidence = decide::gather(access_.cluster(), reports);
+    primary_ = evidence.primary == nullptr ? "" : evidence.primary->name;
+    auto plan = decide::plan_upgrade({access_.cluster(), reports, wish, answers_});
+    // The way back must work when the new version does not.
+    if (evidence.primary != nullptr &&
+        std::ranges::contains(plan.phases, UpgradePhase::switch_over))
+      foresee_restarts(access_, evidence, {}, stop_.token(), plan.proposal);
+    return plan;
   }
 
   // The node may have changed the record, so it is read again.

@@ -106,6 +106,8 @@ class WholeRestore {
       proposal.command = "copy";
       change.question = "Replace the data of " + cluster.name + " with " + moment_ + "?";
     }
+    if (const auto evidence = decide::gather(cluster, reports); evidence.primary != nullptr)
+      foresee_restarts(access_, evidence, {}, stop_.token(), proposal);
     from_ = proposal.from;
     to_ = cluster.find(proposal.to);
     if (options_.undo)

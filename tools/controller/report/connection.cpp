@@ -122,10 +122,11 @@ class ClientRoute {
   // Empty for a list of hosts, which node-postgres does not know. Its "require" would verify.
   [[nodiscard]] std::string node() const {
     if (hosts_.size() > 1) return "";
-    return fmt::format(R"({{connectionString: "postgres://{}{}", connectionTimeoutMillis: {}000, )"
-                       "query_timeout: {}000, keepAlive: true}}",
-                       authority(), only_encrypts_ ? "?sslmode=no-verify" : verification('?'),
-                       timers_.connect_seconds, kStatementSeconds);
+    return fmt::format(
+        R"({{connectionString: "postgres://{}{}", connectionTimeoutMillis: {}000, )"
+        "query_timeout: {}000, keepAlive: true, keepAliveInitialDelayMillis: {}000}}",
+        authority(), only_encrypts_ ? "?sslmode=no-verify" : verification('?'),
+        timers_.connect_seconds, kStatementSeconds, timers_.idle_seconds);
   }
 
   [[nodiscard]] std::string asyncpg() const {

@@ -49,12 +49,13 @@ ordered_json status_of_node(const model::NodeStatus& node) {
 
 ordered_json logical_slots_of(const model::ClusterStatus& status) {
   ordered_json slots = ordered_json::array();
-  for (const auto& [slot, obstacle] : status.logical_slots)
-    slots.push_back({{"name", slot.name},
-                     {"active", slot.active},
-                     {"retained_bytes", or_null(slot.retained_bytes)},
-                     {"survives", obstacle.empty()},
-                     {"obstacle", or_null(obstacle)}});
+  for (const auto& [slot, obstacle] : status.slots)
+    if (slot.logical)
+      slots.push_back({{"name", slot.name},
+                       {"active", slot.active},
+                       {"retained_bytes", or_null(slot.retained_bytes)},
+                       {"survives", obstacle.empty()},
+                       {"obstacle", or_null(obstacle)}});
   return slots;
 }
 

@@ -122,10 +122,10 @@ std::string tags_text(const ClusterStatus& status) {
 
 std::string slots_text(const ClusterStatus& status, const TextStyle& style) {
   std::string text;
-  for (const auto& [slot, obstacle] : status.logical_slots)
+  for (const auto& [slot, obstacle] : status.slots)
     text += indented(
-        fmt::format("logical slot {}: {}, keeps {} of WAL, {}", slot.name,
-                    slot.active ? "in use" : "not in use",
+        fmt::format("{} slot {}: {}, keeps {} of WAL, {}", slot.logical ? "logical" : "physical",
+                    slot.name, slot.active ? "in use" : "not in use",
                     human_bytes(static_cast<std::uint64_t>(slot.retained_bytes.value_or(0))),
                     obstacle.empty() ? "would survive a change of primary"
                                      : "would NOT survive a change of primary: " + obstacle),

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "model/commit_guard_names.hpp"
 #include "model/kubernetes.hpp"
 #include "model/proxmox.hpp"
 #include "model/replication.hpp"
@@ -157,7 +158,7 @@ struct Extension {
 
 /// The superuser role of the nodes' own programs. People never use it, so its password and its
 /// settings are ours.
-inline constexpr const char* kNodeRole = "pgmahout_node";
+inline constexpr const char* kNodeRole = commit_guard::kRoleOfNodes;
 
 /// pg_hba.conf cannot name an attribute. So pgmahout-heal keeps all superusers in the first group,
 /// and all other roles with REPLICATION in the second.
@@ -170,6 +171,7 @@ struct Postgresql {
   std::string instance = "main";  ///< Debian's cluster name; unused on EL
   std::uint16_t port = 5432;
   std::string data_directory;
+  std::string wal_directory;  ///< empty: each node's WAL stays where it is
   std::string archive_directory;
   int archive_timeout = 0;  ///< seconds after which an unfinished WAL file is archived; 0: never
   std::string archive_size = "-1";  ///< size limit of the archive, in PostgreSQL's notation

@@ -33,7 +33,7 @@ std::string verdict(const ClusterStatus& status) {
     return state + ", but a failover would NOT work";
   if (worst(status) == Severity::warning) return state + ", but needs attention";
   if (!status.readiness.no_rejoin.empty() ||
-      std::ranges::any_of(status.logical_slots,
+      std::ranges::any_of(status.slots,
                           [](const SlotFate& each) { return !each.obstacle.empty(); }))
     return state + ", but a failover would need your help afterwards";
   if (!status.findings.empty()) return state + ", with the notes above";

@@ -82,7 +82,7 @@ struct Readiness {
   std::string waits_for;  ///< the standby whose backlog makes that longer than usual
 };
 
-/// A logical slot of the primary.
+/// A logical slot of the primary, or another program's physical one.
 struct SlotFate {
   SlotUse slot;
   std::string obstacle;  ///< why a change of primary would lose it now; empty: it would survive
@@ -119,7 +119,7 @@ struct ClusterStatus {
   std::string manager = "Pgpool-II";  ///< see StackTraits
   std::string arbiter = "watchdog";
   Readiness readiness;
-  std::vector<SlotFate> logical_slots;
+  std::vector<SlotFate> slots;
   std::optional<SiteStatus> site;  ///< none: there is no other site
 };
 

@@ -25,6 +25,9 @@ inline constexpr const char* kStrangersPrefix = "stranger/";
 /// A session that arrives at an address which begins like this has come through the read port.
 inline constexpr const char* kReadersAddresses = "127.0.3.";
 
+/// The role with which the nodes ask each other. It may take any connection.
+inline constexpr const char* kRoleOfNodes = "pgmahout_node";
+
 // Records in the state directory.
 /// The system identifier of the cluster none of whose commits may succeed without a standby.
 inline constexpr const char* kPromiseRecord = "commits_wait";

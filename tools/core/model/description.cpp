@@ -84,6 +84,7 @@ void stored_fields(Postgresql& postgresql, auto& visit) {
   visit("users", postgresql.users);
   visit("databases", postgresql.databases);
   visit("extensions", postgresql.extensions);
+  visit.optional("wal_directory", postgresql.wal_directory, !postgresql.wal_directory.empty());
   visit.optional("archive_size", postgresql.archive_size);
   visit.optional("archive_timeout", postgresql.archive_timeout, postgresql.archive_timeout > 0);
   visit.optional("superuser_from_network", postgresql.superuser_from_network);

@@ -19,4 +19,12 @@ std::string to_line(const json& value) {
   return value.dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
+std::vector<std::string> texts_in(const nlohmann::json& object, const char* name) {
+  std::vector<std::string> texts;
+  if (const auto found = object.find(name); found != object.end())
+    for (const auto& each : *found)
+      if (each.is_string()) texts.push_back(each.get<std::string>());
+  return texts;
+}
+
 }  // namespace pgmahout::model

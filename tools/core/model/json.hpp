@@ -8,6 +8,7 @@
 #include <string_view>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 // Helpers for untrusted JSON: from another program or version, or torn by a power loss.
 namespace pgmahout::model {
@@ -47,6 +48,9 @@ template <typename Value>
   if (found == object.end()) return otherwise;
   return exactly<Value>(*found).value_or(std::move(otherwise));
 }
+
+/// The strings of that array of an object. Never throws.
+[[nodiscard]] std::vector<std::string> texts_in(const nlohmann::json& object, const char* name);
 
 /// An integer field, for documents that are rejected at the first error. Throws std::out_of_range
 /// if it does not fit, and nlohmann's exception if it is missing.

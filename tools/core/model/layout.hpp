@@ -79,6 +79,8 @@ inline constexpr const char* kMemberCertificateFile = "/member.pem";
 
 /// While this note lasts, a primary that has ended is replaced, whatever pgmahout_restart says.
 inline constexpr const char* kStepsDownNote = ".pgmahout-steps-down";
+/// A standby stays down while this note lasts, so that the primary can start.
+inline constexpr const char* kMakesWayNote = ".pgmahout-makes-way";
 
 inline constexpr const char* kPatroniService = "pgmahout-patroni";
 inline constexpr const char* kEtcdService = "pgmahout-etcd";

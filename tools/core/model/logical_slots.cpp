@@ -1,5 +1,7 @@
 #include "model/logical_slots.hpp"
 
+#include <algorithm>
+
 #include "model/lower_case.hpp"
 
 namespace pgmahout::model {
@@ -19,6 +21,11 @@ SlotCopier slot_copier(const Cluster& cluster) {
 bool decodes_wal(const Cluster& cluster) {
   return cluster.postgresql.logical_slots ||
          lower_case(with_lower_case_names(cluster.postgresql.settings)["wal_level"]) == "logical";
+}
+
+bool is_slot_of_other_program(const Cluster& cluster, const std::string& name) {
+  return !name.starts_with("pgmahout_upgrade") &&
+         !std::ranges::contains(cluster.nodes, name, &Node::slot_name);
 }
 
 }  // namespace pgmahout::model

@@ -28,4 +28,7 @@ inline constexpr const char* kSlotExtension = "pg_failover_slots";
 /// Whether the servers can have logical slots at all.
 [[nodiscard]] bool decodes_wal(const Cluster& cluster);
 
+/// Whether a slot of that name is neither a node's nor an upgrade's.
+[[nodiscard]] bool is_slot_of_other_program(const Cluster& cluster, const std::string& name);
+
 }  // namespace pgmahout::model

@@ -49,8 +49,11 @@ struct SlotUse {
   std::optional<std::int64_t> retained_bytes;  ///< WAL that is kept for it
   bool logical = false;                        ///< older agents do not say
   bool failover = false;                       ///< PostgreSQL may copy it to standbys
-  bool synced = false;    ///< it is or was such a copy; before 17: it has its snapshot
-  bool confirms = false;  ///< its client counts as a synchronous standby
+  /// It is or was such a copy; before 17: it has its snapshot. A physical one: it is a usable copy.
+  bool synced = false;
+  bool confirms = false;                         ///< its client counts as a synchronous standby
+  std::optional<std::int64_t> xmin_age;          ///< transactions whose dead rows it keeps
+  std::optional<std::int64_t> catalog_xmin_age;  ///< the same for the catalogs alone
 };
 
 /// What a running server reports about itself and its standbys.
@@ -161,6 +164,13 @@ inline constexpr const char* kRebootTrouble = "reboot";
 inline constexpr const char* kAloneTrouble = "alone";  ///< names that primary
 inline constexpr const char* kSurvivorTrouble = "survivor";
 inline constexpr const char* kCommitGuardTrouble = "commit-guard";
+inline constexpr const char* kNextStartTrouble = "next-start";  ///< why it would fail
+inline constexpr const char* kRejectedTrouble = "rejected";     ///< why a start has failed
+inline constexpr const char* kConnectionsTrouble = "connections";
+inline constexpr const char* kInvalidIndexTrouble = "invalid-index";
+inline constexpr const char* kUncomparedTrouble = "uncompared";  ///< its collations
+inline constexpr const char* kLacksTrouble = "lacks";            ///< locales and libraries
+inline constexpr const char* kWalPlaceTrouble = "wal-place";
 
 /// One node's status report. A part that could not be queried holds the error.
 struct NodeReport {

@@ -14,7 +14,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StandbyRow, name, state, sync_state, lag_byte
                                    sent_lag_bytes, write_lag_bytes, flush_lag_bytes)
 // Older agents omit `logical` and what follows.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SlotUse, name, active, wal_status, retained_bytes,
-                                                logical, failover, synced, confirms)
+                                                logical, failover, synced, confirms, xmin_age,
+                                                catalog_xmin_age)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerReport, state, version, replay_paused, replay_age_ms,
                                    synchronous_names, standbys, slots)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeNote, at, from, to, loss)

@@ -10,13 +10,13 @@ Files follower_files(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
   if (!cluster.other_site.exists()) return std::vector<RenderedFile>{};
   const auto directory = quote_sh(cluster.postgresql.data_directory);
-  const auto mount = quote_systemd_value(cluster.postgresql.data_directory);
+  const auto mount = mounts_of_server(subject);
   if (!directory || !mount) return std::unexpected(directory ? mount.error() : directory.error());
   const std::string script = layout.etc + "/follower";
   TemplateData data;
   data.set("name", model::kFollowerService);
   data.set("script", script);
-  data.set("mounts", *mount + " " + layout.state);
+  data.set("mounts", *mount);
   data.set("data", *directory);
   data.set("record", layout.state + "/" + model::kSiteRecord);
   data.set("fence", layout.state + "/" + model::kFollowerFenceRecord);

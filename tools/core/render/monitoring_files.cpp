@@ -90,8 +90,10 @@ Service alertmanager(const HostSubject& on) {
   Words options{"--config.file=" + on.directory() + "/alertmanager.yml",
                 "--storage.path=/var/lib/" + layout.alertmanager_service,
                 fmt::format("--web.listen-address=:{}", cluster.monitoring.alertmanager_port),
-                "--web.external-url=http://" +
-                    place(host.seen_at, cluster.monitoring.alertmanager_port) + "/",
+                // Messages link to it. Alertmanager's own port is closed to their readers.
+                "--web.external-url=https://" +
+                    place(host.seen_at, cluster.monitoring.prometheus_port) + "/user",
+                "--web.route-prefix=/",
                 "--cluster.listen-address=" + place(host.address, peer_port),
                 "--cluster.advertise-address=" + place(host.address, peer_port)};
   for (const auto& other : host.all)
@@ -175,6 +177,14 @@ std::string alertmanager_yml(const HostSubject& on, const std::vector<Monitoring
   TemplateData data;
   add_mail_server(monitoring.mail, data);
   data.set("inhibitions", content_of(files, "inhibitions.yml"));
+  TemplateData audiences(TemplateData::type::list);
+  for (const auto& [name, tells_end] : {std::pair{"people", "true"}, {"news", "false"}}) {
+    TemplateData audience;
+    audience.set("name", name);
+    audience.set("tells_end", tells_end);
+    audiences.push_back(audience);
+  }
+  data.set("audiences", audiences);
   data.set("has_mail", !mails.empty());
   data.set("mails", rows_of(mails, "to"));
   data.set("has_slack", !slacks.empty());

@@ -136,17 +136,16 @@ model::Result<RenderedFile> control_script(const Subject& subject) {
 
 Files patroni_files(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
-  const auto data_directory = quote_systemd_value(cluster.postgresql.data_directory);
-  const auto archive = quote_systemd_value(cluster.postgresql.archive_directory);
+  const auto mounts = mounts_of_server(subject);
   const auto name = quote_postgresql(node.name);
-  for (const auto* word : {&data_directory, &archive, &name})
+  for (const auto* word : {&mounts, &name})
     if (!*word) return std::unexpected(word->error());
   const auto control = control_script(subject);
   if (!control) return std::unexpected(control.error());
   const std::string configuration = layout.etc + "/patroni.yml";
   TemplateData data;
   data.set("control", control->destination);
-  data.set("mounts", *data_directory + " " + *archive + " " + layout.state);
+  data.set("mounts", *mounts);
   data.set("guard", layout.libexec + "/guard");
   data.set("steps_down", layout.postgresql_socket + "/" + model::kStepsDownNote);
   data.set("configuration", configuration);

@@ -83,6 +83,8 @@ Section files(const Subject& subject) {
               {"listen_addresses", "*"},
               {"port", std::to_string(cluster.postgresql.port)},
               {"max_connections", std::to_string(settings::max_connections(cluster))},
+              {"superuser_reserved_connections",
+               std::to_string(settings::reserved_for_superusers(cluster))},
               {"cluster_name", model::traits_of(cluster).runs_server ? cluster.name : node.name},
               {"password_encryption", "scram-sha-256"}}};
 }

@@ -1,5 +1,7 @@
 #include "render/subject.hpp"
 
+#include "render/quote.hpp"
+
 namespace pgmahout::render {
 
 std::string archive_script(const model::Layout& layout) { return layout.etc + "/archive_wal"; }
@@ -36,6 +38,19 @@ model::Result<std::string> vip_interface(const Subject& subject) {
                                         .node = subject.node.name,
                                         .hint = "ip -brief link lists the devices"});
   return device;
+}
+
+model::Result<std::string> mounts_of_server(const Subject& subject) {
+  const auto& postgresql = subject.cluster.postgresql;
+  std::string mounts;
+  for (const auto* directory :
+       {&postgresql.data_directory, &postgresql.wal_directory, &postgresql.archive_directory}) {
+    if (directory->empty()) continue;
+    auto word = quote_systemd_value(*directory);
+    if (!word) return word;
+    mounts += *word + " ";
+  }
+  return mounts + subject.layout.state;
 }
 
 }  // namespace pgmahout::render

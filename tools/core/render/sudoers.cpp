@@ -49,6 +49,8 @@ std::vector<Words> root_commands(const Subject& subject, const std::string& devi
   if (cluster.pooler.wanted)
     all.push_back({layout.systemctl_command, "restart", layout.pooler_service});
   add_vip_commands(subject, device, all);
+  if (!cluster.vip.empty() && cluster.proxy.wanted)
+    all.push_back({layout.libexec + "/wake_clients", cluster.vip});
   for (const auto& other : cluster.nodes)
     if (other.id != node.id) all.push_back({layout.ss_command, "-K", "dst", other.address});
   return all;

@@ -29,13 +29,12 @@ Result<std::string> pgpool_unit(const Subject& subject) {
 
 Result<std::string> postgresql_unit(const Subject& subject) {
   const auto& [cluster, node, layout] = subject;
-  const auto mount = quote_systemd_value(cluster.postgresql.data_directory);
-  const auto archive = quote_systemd_value(cluster.postgresql.archive_directory);
+  const auto mounts = mounts_of_server(subject);
   const auto data_directory = quote_systemd_value("PGDATA=" + cluster.postgresql.data_directory);
-  for (const auto* word : {&mount, &archive, &data_directory})
+  for (const auto* word : {&mounts, &data_directory})
     if (!*word) return *word;
   TemplateData data;
-  data.set("mounts", *mount + " " + *archive + " " + layout.state);
+  data.set("mounts", *mounts);
   data.set("guard", layout.libexec + "/guard");
   data.set("runs_as_root", !is_el(subject));
   data.set("own_start", is_el(subject));

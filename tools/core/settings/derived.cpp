@@ -124,6 +124,10 @@ int max_connections(const model::Cluster& cluster) {
   return given > 0 ? given : derived_max_connections(cluster);
 }
 
+int reserved_for_superusers(const model::Cluster& cluster) {
+  return std::clamp(max_connections(cluster) / 10, 3, 10);
+}
+
 // Each child takes 2 MB.
 int num_init_children(const model::Cluster& cluster, const model::Node& node) {
   constexpr int kOnWitness = 32;

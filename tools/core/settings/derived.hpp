@@ -86,4 +86,7 @@ struct WrittenSize {
 /// The password of model::kNodeRole. It changes whenever the inventory's superuser password does.
 [[nodiscard]] model::Secret derived_node_password(const model::Cluster& cluster);
 
+/// superuser_reserved_connections. The guards and the commands of all nodes draw on them.
+[[nodiscard]] int reserved_for_superusers(const model::Cluster& cluster);
+
 }  // namespace pgmahout::settings

@@ -112,8 +112,9 @@ constexpr std::array kFailoverRows{
             .type = BooleanType{[](Target& t, bool v) { t.cluster->has_rewind_filter = v; }},
             .default_text = "true",
             .doc = "Whether pg_rewind leaves out the primary's recycled WAL files, which hold no "
-                   "WAL and may be as large as max_wal_size. For that it loads a small library of "
-                   "ours. false runs pg_rewind as it is."},
+                   "WAL and may be as large as max_wal_size, and leaves another version's files "
+                   "alone. For that it loads a small library of ours. false runs pg_rewind as it "
+                   "is, and copies the node instead while an upgrade is open."},
     Setting{.key = "pgmahout_fence_after_ms",
             .scope = Scope::cluster,
             .type = IntegerType{0, kLongestWaitMs,

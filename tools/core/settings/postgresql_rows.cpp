@@ -103,6 +103,16 @@ constexpr std::array kServerRows{
                "system directory is refused as the parent.",
         .derive =
             [](Target& t) { t.cluster->postgresql.data_directory = version_directory(t, "data"); }},
+    Setting{.key = "pgmahout_postgresql_wal_directory",
+            .scope = Scope::cluster,
+            .type = TextType{&form::kPath,
+                             [](Target& t, std::string v) {
+                               t.cluster->postgresql.wal_directory = plain_path(std::move(v));
+                             }},
+            .default_text = "inside the data directory",
+            .doc = "A directory on a disk of its own for the WAL, such as /wal/pgmahout. A running "
+                   "server moves its WAL there at its next restart.",
+            .derive = [](Target& /*t*/) {}},
     Setting{.key = "pgmahout_postgresql_archive_directory",
             .scope = Scope::cluster,
             .type = TextType{&form::kPath,

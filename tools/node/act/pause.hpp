@@ -29,4 +29,10 @@ namespace pgmahout::act {
 /// Whether this node is paused. An unreadable record counts as not paused.
 [[nodiscard]] bool is_paused(const Context& context);
 
+/// A restart must renew its pause within this time.
+inline constexpr ports::Duration kRestartPauseLifetime{15000};
+
+/// Until the deadline, ends the pause of a restart that has not renewed it.
+void end_lapsed_pauses(const Context& context);
+
 }  // namespace pgmahout::act

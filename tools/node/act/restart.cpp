@@ -1,18 +1,22 @@
 #include "node/act/restart.hpp"
 
 #include <algorithm>
+#include <atomic>
 
 #include "decide/failover_decision.hpp"
 #include "model/json.hpp"
 #include "node/act/ask_nodes.hpp"
+#include "node/act/configuration/start_trial.hpp"
 #include "node/act/entrance/held_clients.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/lease.hpp"
 #include "node/act/manager.hpp"
 #include "node/act/outside_senders.hpp"
 #include "node/act/pause.hpp"
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/streaming.hpp"
+#include "node/act/troubles.hpp"
 #include "node/observe/lowered_limits.hpp"
 #include "node/observe/server.hpp"
 
@@ -23,6 +27,7 @@ namespace {
 constexpr ports::Duration kRestartQueryTimeout{3000};
 constexpr ports::Duration kRestartStopTimeout{60000};
 constexpr ports::Duration kRestartStartTimeout{120000};
+constexpr std::chrono::minutes kRestartOfPrimaryTimeout{10};
 
 // The key is "restart" in ASCII: unique, and distinct from the failover lock.
 constexpr const char* kTryRestartLock = "SELECT pg_try_advisory_lock(x'72657374617274'::bigint)";
@@ -54,7 +59,7 @@ model::Result<void> check_is_standby(const Context& context) {
 
 // A standby with lower limits than its primary's would stay down until the primary's are lowered
 // too.
-model::Result<void> check_configuration_starts(const Context& context, const model::Node& primary) {
+model::Result<void> check_limits_suffice(const Context& context, const model::Node& primary) {
   if (!context.server.postmaster()) return {};
   const auto lower = observe::lower_than_the_primarys(
       context.sql, local_superuser(context), superuser_at(context, primary),
@@ -108,15 +113,69 @@ model::Result<void> check_others_stream(const Context& context, ports::SqlSessio
                    .hint = "see pgmahout status"});
 }
 
-// A pause that an interrupted run has left ends with this one.
-model::Result<void> pause_all(const Context& context, std::vector<const model::Node*>& paused) {
-  for (const auto& node : context.cluster.nodes) {
-    const auto is_ours = pause_at(within(context, kRestartStopTimeout), node, model::kByRestart,
-                                  "the primary restarts in place");
-    if (!is_ours) return std::unexpected(is_ours.error());
-    if (*is_ours) paused.push_back(&node);
-  }
-  return {};
+model::Result<void> check_starts_again(const Context& context) {
+  auto tried = unless_refused(try_start(context));
+  if (tried) return tried;
+  tried.error().what = "it would not start again: " + tried.error().what;
+  tried.error().hint =
+      "nothing was stopped; correct the inventory, or use ALTER SYSTEM RESET there";
+  return tried;
+}
+
+// The second start gets the last good configuration. Patroni makes it by itself unless it is
+// paused.
+model::Result<void> start_or_go_back(const Context& context,
+                                     const std::function<model::Result<void>()>& start) {
+  end_trouble(context, model::kRejectedTrouble);
+  auto done = start();
+  if (!done && !context.server.postmaster()) done = start_while_paused(context);
+  const auto rejected = read_trouble(context, model::kRejectedTrouble);
+  if (rejected.what.empty()) return done;
+  return std::unexpected(
+      model::Error{.kind = model::ErrorKind::incomplete,
+                   .what = rejected.what + (done ? "; it runs again" : "; " + done.error().what),
+                   .node = context.self.name,
+                   .hint = "correct the inventory or the ALTER SYSTEM, and restart again"});
+}
+
+// The nodes end this pause by themselves when it is not renewed, as after this host's power loss.
+model::Result<void> while_paused(const Context& context,
+                                 const std::function<model::Result<void>()>& change) {
+  constexpr ports::Duration kChangeEndPoll{20};
+  const auto& nodes = context.cluster.nodes;
+  const auto pause_all = [&](ports::Duration time) {
+    return ports::at_once(context.runner, nodes, [&](const model::Node& node) {
+      return pause_at(within(context, time), node, model::kByRestart,
+                      "the primary restarts in place");
+    });
+  };
+  const auto is_ours = pause_all(kRestartStopTimeout);
+  model::Result<void> done;
+  for (const auto& answer : is_ours)
+    if (!answer) done = std::unexpected(answer.error());
+  std::atomic<bool> has_ended = !done;
+  const auto work = [&] {
+    if (done) done = change();
+    has_ended = true;
+  };
+  const auto renew = [&] {
+    while (!ports::wait_until([&] { return has_ended.load(); },
+                              context.deadline.apart(kRestartPauseLifetime / 5), kChangeEndPoll))
+      std::ignore = pause_all(kRestartQueryTimeout);
+  };
+  context.runner.run({work, renew});
+  for (const auto& node : nodes)
+    if (is_ours.at(static_cast<std::size_t>(node.id)).value_or(false))
+      if (const auto resumed =
+              ask_agent(within(context, kRestartStopTimeout), node, {{"operation", "resume"}});
+          !resumed)
+        context.log.warn("{} ends its pause by itself: {}", node.name, resumed.error().what);
+  return done;
+}
+
+model::Result<void> restart_as_primary(const Context& context) {
+  const Context bounded = within(context, kRestartStopTimeout + kRestartStartTimeout);
+  return start_or_go_back(bounded, [&] { return context.manager.restart(bounded); });
 }
 
 // A shutdown cannot be taken back, so one that stands still is cut short. A standby loses nothing
@@ -130,17 +189,14 @@ model::Result<void> stop_standby(const Context& context) {
   return done ? stop_server(within(context, kRestartStopTimeout)) : done;
 }
 
-model::Result<void> start_and_follow(const Context& context, const model::Node& primary) {
-  if (auto done = start_server(context); !done) return done;
-  return wait_until_streaming(context, context.self, primary);
-}
-
-}  // namespace
-
-model::Result<void> restart_standby(const Context& context, const model::Node& primary) {
+// `last_look` may still refuse, when the slow preparations are over.
+model::Result<void> restart_as_standby(
+    const Context& context, const model::Node& primary,
+    const std::function<model::Result<void>(ports::SqlSession& at_primary)>& last_look) {
   if (auto may = check_not_fenced(context); !may) return may;
   if (auto may = check_is_standby(context); !may) return may;
-  if (auto may = check_configuration_starts(context, primary); !may) return may;
+  if (auto may = check_starts_again(context); !may) return may;
+  if (auto may = check_limits_suffice(context, primary); !may) return may;
   const auto lock = take_lock(context, primary);
   if (!lock) return std::unexpected(lock.error());
   // Otherwise the shutdown does this work while the standby confirms no commits.
@@ -150,14 +206,54 @@ model::Result<void> restart_standby(const Context& context, const model::Node& p
   if (context.deadline.stopped())
     return std::unexpected(model::Error{.kind = model::ErrorKind::interrupted,
                                         .what = "interrupted before the restart"});
-  if (auto may = check_others_stream(context, **lock); !may) return may;
+  if (auto may = last_look(**lock); !may) return may;
   Journal(context, "restart").note({{"primary", primary.name}});
   const Context steady = uninterrupted(context, kRestartStopTimeout + kRestartStartTimeout);
   if (auto done = stop_standby(steady); !done) return done;
-  auto done = start_and_follow(steady, primary);
+  auto done = start_or_go_back(steady, [&] { return start_server(steady); });
+  if (done) done = wait_until_streaming(steady, steady.self, primary);
   if (!done && done.error().kind == model::ErrorKind::failed)
     done.error().kind = model::ErrorKind::incomplete;
   return done;
+}
+
+// The checkpoint spares the shutdown that work, during which clients cannot write.
+model::Result<void> prepare_restart_of_primary(const Context& context) {
+  auto done = check_starts_again(context);
+  if (done) done = checkpoint(context, context.self);
+  if (done) Journal(context, "restart").note({{"primary", context.self.name}});
+  return done;
+}
+
+}  // namespace
+
+model::Result<void> restart_standby(const Context& context, const model::Node& primary) {
+  return restart_as_standby(context, primary, [&](ports::SqlSession& at_primary) {
+    return check_others_stream(context, at_primary);
+  });
+}
+
+// A node that the run has yet to copy does not stream, and may have no PgBouncer.
+model::Result<void> restart_for_playbook(const Context& asked, const model::Node& primary) {
+  const Context context = uninterrupted(asked, kRestartOfPrimaryTimeout);
+  model::Result<void> done;
+  const auto restart = [&] {
+    if (!poll_server(context, primary, kRestartQueryTimeout).accepts_writes())
+      done = std::unexpected(
+          model::Error{.kind = model::ErrorKind::refused,
+                       .what = primary.name + " was primary when this run began, and is lost",
+                       .hint = "run it again when pgmahout status shows all nodes"});
+    else if (primary.id != context.self.id)
+      done = restart_as_standby(context, primary, [&](ports::SqlSession& at_primary) {
+        return model::without_value(
+            at_primary.run({.text = "SELECT"}, context.deadline.within(kRestartQueryTimeout)));
+      });
+    else if (done = prepare_restart_of_primary(context); done)
+      done = while_paused(context, [&] { return restart_as_primary(context); });
+  };
+  const auto alone = with_lease(context, "restarts its server for a playbook",
+                                context.deadline.clock().now(), restart);
+  return alone ? done : alone;
 }
 
 model::Result<void> stop_and_start(const Context& context) {
@@ -233,27 +329,12 @@ model::Result<void> restart_in_place(const Context& asked, bool end_transactions
           decide::may_step_down(asked.self.name, poll_servers(asked), asked.cluster.replication);
       !may)
     return may;
-  // Otherwise the shutdown does this work while clients cannot write.
-  if (auto done = checkpoint(asked, asked.self); !done) return done;
-  const Context context = uninterrupted(asked, std::chrono::minutes{10});
-  Journal(context, "restart").note({{"primary", context.self.name}});
-  std::vector<const model::Node*> paused;
-  auto done = pause_all(context, paused);
-  if (done)
-    done = with_clients_held(context, context.self, end_transactions, [&] {
-      return context.manager.restart(within(context, kRestartStopTimeout + kRestartStartTimeout));
-    });
-  for (const auto* node : paused) {
-    const auto resumed =
-        ask_agent(within(context, kRestartStopTimeout), *node, {{"operation", "resume"}});
-    if (done && !resumed)
-      done = std::unexpected(
-          model::Error{.kind = model::ErrorKind::incomplete,
-                       .what = "automatic failover stays paused: " + resumed.error().what,
-                       .node = node->name,
-                       .hint = "pgmahout resume"});
-  }
-  return done;
+  if (auto done = prepare_restart_of_primary(asked); !done) return done;
+  const Context context = uninterrupted(asked, kRestartOfPrimaryTimeout);
+  return while_paused(context, [&] {
+    return with_clients_held(context, context.self, end_transactions,
+                             [&] { return restart_as_primary(context); });
+  });
 }
 
 }  // namespace pgmahout::act

@@ -15,12 +15,17 @@ namespace pgmahout::act {
 [[nodiscard]] model::Result<void> restart_standby(const Context& context,
                                                   const model::Node& primary);
 
+/// Restarts this node's server in the role that it has, for site.yml and apply.yml. Refused if
+/// `primary` accepts no writes any more, or if the server would not start again.
+[[nodiscard]] model::Result<void> restart_for_playbook(const Context& asked,
+                                                       const model::Node& primary);
+
 /// Manager::restart for a server that runs as a service of its own.
 [[nodiscard]] model::Result<void> stop_and_start(const Context& context);
 
 /// Restarts the primary as the primary, which keeps its unlogged tables and logical slots.
-/// Automatic failover is paused on all nodes meanwhile. It ends that pause even if the caller goes
-/// away. PgBouncer's clients wait; see with_clients_held().
+/// Automatic failover is paused on all nodes meanwhile. That pause ends even if the caller or this
+/// host goes away. PgBouncer's clients wait; see with_clients_held().
 [[nodiscard]] model::Result<void> restart_in_place(const Context& asked, bool end_transactions);
 
 /// Restarts the local server in the role that it has, and asks it nothing first. A server that

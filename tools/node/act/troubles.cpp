@@ -37,6 +37,12 @@ std::vector<const char*> watched_topics(const Context& context) {
       std::pair{model::kSortingTrouble, has_server},
       std::pair{model::kIndexesTrouble, has_server},
       std::pair{model::kStuckTrouble, has_server},
+      std::pair{model::kNextStartTrouble, has_server},
+      std::pair{model::kRejectedTrouble, has_server},
+      std::pair{model::kConnectionsTrouble, has_server},
+      std::pair{model::kInvalidIndexTrouble, has_server},
+      std::pair{model::kUncomparedTrouble, has_server},
+      std::pair{model::kLacksTrouble, has_server},
       std::pair{model::kCommitGuardTrouble, has_server},
       std::pair{model::kRefusedBySiteTrouble, cluster.other_site.may_follow_us()},
       std::pair{model::kRoomTrouble, has_server},
@@ -53,6 +59,14 @@ std::vector<const char*> watched_topics(const Context& context) {
 
 std::string trouble_note(const std::string& topic) { return ".pgmahout-trouble-" + topic; }
 
+void write_trouble(const Context& context, const std::string& topic, const std::string& text) {
+  if (context.server.note(trouble_note(topic)) == text) return;
+  if (const auto done = context.server.leave_note(trouble_note(topic), text); !done)
+    context.log.debug("{}", to_string(done.error()));
+}
+
+}  // namespace
+
 model::Trouble read_trouble(const Context& context, const std::string& topic) {
   const auto text = context.server.note(trouble_note(topic));
   if (text.empty()) return {};
@@ -62,14 +76,6 @@ model::Trouble read_trouble(const Context& context, const std::string& topic) {
           .next = model::field<std::string>(note, "next", ""),
           .since = model::field<std::string>(note, "since", "")};
 }
-
-void write_trouble(const Context& context, const std::string& topic, const std::string& text) {
-  if (context.server.note(trouble_note(topic)) == text) return;
-  if (const auto done = context.server.leave_note(trouble_note(topic), text); !done)
-    context.log.debug("{}", to_string(done.error()));
-}
-
-}  // namespace
 
 void note_trouble(const Context& context, const std::string& topic, const model::Error& error) {
   auto since = read_trouble(context, topic).since;

@@ -16,6 +16,9 @@ void note_trouble(const Context& context, const std::string& topic, const model:
 
 void end_trouble(const Context& context, const std::string& topic);
 
+/// All its texts are empty if there is none.
+[[nodiscard]] model::Trouble read_trouble(const Context& context, const std::string& topic);
+
 /// Empty: there is none.
 [[nodiscard]] std::string trouble_since(const Context& context, const std::string& topic);
 

@@ -70,7 +70,7 @@ constexpr std::chrono::seconds kLinksTime{7};
 
 // A stolen node key must not allow reading files or trying passwords on the other nodes. So the
 // operations that only `verify` and `drill` need are reserved for the controller.
-constexpr std::array<Operation, 72> kOperations{{
+constexpr std::array<Operation, 75> kOperations{{
     {"attach", Caller::node, kAttachFields, kAttachTime, attach},
     {"backup", Caller::node, kBackupFields, kBackupTime, backup},
     {"backups", Caller::node, {}, kBackupsTime, backups},
@@ -84,11 +84,13 @@ constexpr std::array<Operation, 72> kOperations{{
     {"facts", Caller::controller, kFactsFields, kProbeTime, facts},
     {"failover", Caller::node, kFailoverFields, kFailoverTime, failover},
     {"fence", Caller::node, kFenceFields, kFenceTime, fence},
+    {"foresee-restart", Caller::node, {}, kInspectTime, foresee_restart},
     {"given-up", Caller::controller, kGivenUpFields, kBackupsTime, given_up},
     {"go-alone", Caller::node, {}, kFailoverTime, go_alone},
     {"history", Caller::node, {}, kHistoryTime, history},
     {"hold", Caller::node, kHoldFields, kHoldTime, hold},
     {"inspect", Caller::controller, kInspectFields, kInspectTime, inspect},
+    {"lacks", Caller::node, {}, kServiceTime, lacks},
     {"ledger", Caller::controller, {}, kProbeTime, ledger},
     {"last-wal", Caller::node, kLastWalFields, kLastWalTime, last_wal},
     {LeaseRequest::kOperation, Caller::node, kFieldNames<LeaseRequest>, kProbeTime, lease},
@@ -124,6 +126,8 @@ constexpr std::array<Operation, 72> kOperations{{
      restore_plan},
     {PrepareRequest::kOperation, Caller::controller, kFieldNames<PrepareRequest>, kBackupTime,
      restore_prepare},
+    {TableRequest::kOperation, Caller::controller, kFieldNames<TableRequest>, kBackupTime,
+     restore_table},
     {TestRestoreRequest::kOperation, Caller::node, kFieldNames<TestRestoreRequest>, kBackupTime,
      restore_try},
     {"restore-turn", Caller::controller, {}, kBackupTime, restore_lock},

@@ -15,8 +15,9 @@ constexpr std::int64_t kPrimaryPatienceMs = 20000;
 // A standby that has just come back, or replays, is about to confirm commits.
 constexpr std::int64_t kStandbysSettledMs = 12000;
 
+// A port that is full serves its clients, who would fill the next one too.
 bool is_worse_here(const model::PortOutcome& port) {
-  return port.is_closed() && port.passes_elsewhere;
+  return port.is_closed() && port.passes_elsewhere && port.probe != Probe::declined;
 }
 
 // Under overload every port is slow, and a balancer that drops all nodes would make that worse.
@@ -60,7 +61,8 @@ PrimaryDecision about_server(const PrimaryQuestion& question) {
 HelperStep decide_helper(const HelperQuestion& question) {
   const auto& ports = question.ports;
   if (ports.writes.is_closed() && !question.proxy_answers) return HelperStep::restart_proxy;
-  if (ports.pooler.is_closed() && (ports.writes.passes() || !question.pooler_answers))
+  if (ports.pooler.is_closed() && ports.pooler.probe != Probe::declined &&
+      (ports.writes.passes() || !question.pooler_answers))
     return HelperStep::restart_pooler;
   if (is_worse_here(ports.writes) || (ports.handover.is_closed() && ports.server.passes()))
     return HelperStep::reload_proxy;
@@ -90,7 +92,8 @@ PrimaryDecision decide_primary(const PrimaryQuestion& question) {
   if (ports.server.is_failing())
     return ports.server.failing_ms >= kPrimaryPatienceMs ? about_server(question)
                                                          : PrimaryDecision{};
-  if (ports.handover.is_closed() && ports.writes.is_failing() && !ports.writes.passes_elsewhere &&
+  if (ports.handover.is_closed() && ports.handover.probe != Probe::declined &&
+      ports.writes.is_failing() && !ports.writes.passes_elsewhere &&
       ports.writes.failing_ms >= kPrimaryPatienceMs && question.has_open_candidate)
     return {PrimaryStep::switch_over, "no node's port leads to it: " + ports.handover.reason};
   return {};

@@ -34,7 +34,43 @@ constexpr const char* kUsedCollations = R"(
            SELECT refobjid FROM pg_depend WHERE refclassid = 'pg_collation'::regclass AND deptype <> 'p'
             UNION SELECT unnest(indcollation::oid[]) FROM pg_index))";
 
+// The functions of pgpool_recovery are only for Pgpool-II.
+constexpr const char* kLackingLibraries = R"(
+  SELECT DISTINCT regexp_replace(probin, '^[$]libdir/', '')
+    FROM pg_proc, (SELECT setting FROM pg_config WHERE name = 'PKGLIBDIR') AS own (libraries)
+   WHERE prolang = 13 AND oid >= 16384 AND probin !~ '/pgpool[-_]' AND NOT EXISTS (
+     SELECT FROM unnest(ARRAY['', '.so']) AS ending,
+                 unnest(probin || ARRAY(SELECT folder || '/' || regexp_replace(probin, '^[$]libdir/', '')
+                                          FROM unnest(string_to_array(current_setting('dynamic_library_path'), ':')) AS folder)) AS path
+      WHERE (pg_stat_file(replace(path, '$libdir', libraries) || ending, true)).size IS NOT NULL))";
+
+constexpr const char* kLacksLocale = "22023";
+
+// It was dropped or closed since it was listed.
+bool is_closed(const model::Error& error) {
+  return error.sqlstate == "3D000" || error.sqlstate == "55000";
+}
+
+// Only the server can tell: it looks for a locale at a login, and at the first use of a collation.
+model::Result<void> add_lacks(ports::SqlSession& session, const std::string& where,
+                              const ports::Deadline& deadline, std::vector<std::string>& lacks) {
+  const auto libraries = session.run({.text = kLackingLibraries}, deadline);
+  if (!libraries) return std::unexpected(libraries.error());
+  for (const auto& name : first_column(*libraries)) lacks.push_back("the library " + name + where);
+  const auto collations = session.run({.text = kUsedCollations}, deadline);
+  if (!collations) return std::unexpected(collations.error());
+  for (const auto& row : collations->rows) {
+    const auto object = row.at(2).value_or("");
+    const auto used = session.run(
+        {.text = "SELECT 'a'::text < 'b' COLLATE" + object.substr(object.find(' '))}, deadline);
+    if (!used && used.error().sqlstate != kLacksLocale) return std::unexpected(used.error());
+    if (!used) lacks.push_back("the locale " + row.at(4).value_or("") + where);
+  }
+  return {};
+}
+
 model::Result<void> add_collations(const model::Result<ports::Rows>& rows, Collations& found) {
+  if (!rows && (is_closed(rows.error()) || rows.error().sqlstate == kLacksLocale)) return {};
   if (!rows) return std::unexpected(rows.error());
   for (const auto& cells : rows->rows) {
     RowReader row(cells);
@@ -45,7 +81,10 @@ model::Result<void> add_collations(const model::Result<ports::Rows>& rows, Colla
                         .locale = row.text(),
                         .recorded = row.text(),
                         .actual = row.text()};
-    if (!collation.actual.empty()) found.push_back(std::move(collation));
+    const auto& locale = collation.locale;
+    const bool sorts_by_bytes = locale == "C" || locale == "POSIX" || locale.starts_with("C.");
+    if (!sorts_by_bytes || (!collation.actual.empty() && !collation.recorded.empty()))
+      found.push_back(std::move(collation));
   }
   return {};
 }
@@ -74,6 +113,30 @@ model::Result<Collations> ask_collations(ports::Sql& sql, ports::SqlTarget serve
   }
   if (!done) return std::unexpected(done.error());
   return found;
+}
+
+model::Result<std::vector<std::string>> ask_lacks(ports::Sql& sql, ports::SqlTarget server,
+                                                  const ports::Deadline& deadline) {
+  const auto databases = ports::query(
+      sql, server,
+      {.text = "SELECT datname, concat_ws(' or ', datcollate, nullif(datctype, datcollate))"
+               " FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1"},
+      deadline);
+  if (!databases) return std::unexpected(databases.error());
+  std::vector<std::string> lacks;
+  server.spare_user.clear();
+  for (const auto& row : databases->rows) {
+    server.database = row.at(0).value_or("");
+    const std::string where = " of the database " + server.database;
+    const auto session = sql.connect(server, deadline);
+    const auto done =
+        session ? add_lacks(**session, where, deadline, lacks) : model::without_value(session);
+    if (!done && done.error().sqlstate == kLacksLocale)
+      lacks.push_back("the locale " + row.at(1).value_or("") + where);
+    else if (!done && !is_closed(done.error()))
+      return std::unexpected(done.error());
+  }
+  return lacks;
 }
 
 }  // namespace pgmahout::observe

@@ -15,11 +15,16 @@ struct Collation {
   std::string provider;  ///< libc or icu
   std::string locale;
   std::string recorded;  ///< the library's version that the indexes were built with; empty: unknown
-  std::string actual;    ///< the one that this server has
+  std::string actual;    ///< the one that this server has; empty: its library tells none
 
   [[nodiscard]] std::string title() const { return locale + " (" + provider + ")"; }
-  [[nodiscard]] bool has_changed() const { return !recorded.empty() && recorded != actual; }
+  /// Data from a library without versions, such as musl, may have any order.
+  [[nodiscard]] bool has_changed() const { return recorded != actual; }
 };
+
+[[nodiscard]] inline std::string version_in_words(const std::string& version) {
+  return version.empty() ? "of an unknown version" : version;
+}
 
 using Collations = std::vector<Collation>;
 
@@ -27,5 +32,11 @@ using Collations = std::vector<Collation>;
 /// and are left out.
 [[nodiscard]] model::Result<Collations> ask_collations(ports::Sql& sql, ports::SqlTarget server,
                                                        const ports::Deadline& deadline);
+
+/// What the data of that server need, and its host lacks: "the locale de_DE.UTF-8 of the database
+/// shop", "the library postgis-3 of the database maps".
+[[nodiscard]] model::Result<std::vector<std::string>> ask_lacks(ports::Sql& sql,
+                                                                ports::SqlTarget server,
+                                                                const ports::Deadline& deadline);
 
 }  // namespace pgmahout::observe

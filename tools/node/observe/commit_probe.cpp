@@ -37,8 +37,18 @@ std::string probe_statement(const ProbeWish& wish) {
                      fmt::arg("padding", std::string(kMoreThanOnePacket, '.')));
 }
 
+// A standby commits nothing, so its pass says nothing about an error of the commit. Any other than
+// these comes from the data, which every successor has too.
+bool may_lie_with_the_host(const model::Error& error) {
+  const auto kind = error.sqlstate.substr(0, 2);
+  return kind.empty() || kind == "08" || kind == "53" || kind == "57" || kind == "58" ||
+         kind == "XX" || error.sqlstate == "42501";
+}
+
 ProbeAnswer failed_with(const model::Error& error) {
-  const auto probe = probe_with(error);
+  auto probe = probe_with(error);
+  if (probe == Probe::fails && error.command != "connect" && !may_lie_with_the_host(error))
+    probe = Probe::declined;
   if (probe == Probe::silent) return {probe, "no answer in time"};
   if (is_refused(error)) return {probe, "the connection is refused"};
   // libpq begins with the address, which the reader knows, and ends with its guesses.
@@ -52,11 +62,14 @@ ProbeAnswer failed_with(const model::Error& error) {
 Probe probe_with(const model::Error& error) {
   const auto& state = error.sqlstate;
   // PostgreSQL uses the same code when the system denies it a file. That concerns every client.
-  const bool lacks_right = state == "42501" && !error.what.contains("Permission denied");
+  const auto names = [&](const char* word) { return error.what.contains(word); };
+  const bool lacks_right = state == "42501" && !names("Permission denied") && !names("global/") &&
+                           !names("base/") && !names("pg_tblspc/");
   if (state.starts_with("28") || lacks_right || state == "3D000" || state == "55000" ||
       error.what.contains("no password supplied"))
     return Probe::untested;
-  if (state == "53300" || error.what.contains("too many clients")) return Probe::declined;
+  if (state == "53300" || state == "54000" || names("too many clients") || names("max_client_conn"))
+    return Probe::declined;
   if (is_refused(error) || ports::is_starting(error) || state == "57P01") return Probe::absent;
   // That is the statement_timeout of our own session.
   if (error.kind == model::ErrorKind::no_answer || state == "57014") return Probe::silent;

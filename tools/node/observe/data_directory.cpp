@@ -17,12 +17,23 @@ namespace fs = std::filesystem;
 
 namespace {
 
+// Our services write into a data directory even after somebody has emptied it.
 DirectoryContent content_of(const fs::path& directory, std::error_code& failure) {
   if (!fs::exists(directory, failure)) return DirectoryContent::absent;
-  if (fs::is_empty(directory, failure)) return DirectoryContent::empty;
-  if (fs::exists(directory / "global" / "pg_control", failure)) return DirectoryContent::cluster;
-  const bool was_one = fs::exists(directory / "PG_VERSION", failure) &&
-                       fs::exists(directory / "postgresql.auto.conf", failure);
+  const auto has = [&](const char* name) { return fs::exists(directory / name, failure); };
+  bool has_other_files = false;
+  bool has_folders = false;
+  for (fs::directory_iterator entry(directory, failure), none; !failure && entry != none;
+       entry.increment(failure)) {
+    const std::string name = entry->path().filename();
+    has_other_files |= !std::ranges::contains(kEntriesOfData, name) &&
+                       !(name.starts_with('.') && name.ends_with(".new"));
+    has_folders |= name == "base" || name == "global" || name == "pg_wal" || name == "pg_tblspc";
+  }
+  if (failure) return DirectoryContent::other_files;
+  if (has("global/pg_control")) return DirectoryContent::cluster;
+  if (!has_other_files && !has_folders) return DirectoryContent::empty;
+  const bool was_one = !has_other_files || (has("PG_VERSION") && has("postgresql.auto.conf"));
   return was_one ? DirectoryContent::unreadable : DirectoryContent::other_files;
 }
 

@@ -1,8 +1,10 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/system_identifier.hpp"
@@ -11,10 +13,24 @@
 
 namespace pgmahout::observe {
 
+/// The entries that PostgreSQL, Patroni and pgmahout make in a data directory. Logs are the user's.
+// clang-format off
+inline constexpr auto kEntriesOfData = std::to_array<std::string_view>({
+    "PG_VERSION", "backup_label", "backup_label.old", "backup_manifest", "base",
+    "current_logfiles", "global", "patroni.conf.backup", "patroni.dynamic.json", "pg_commit_ts",
+    "pg_dynshmem", "pg_hba.conf", "pg_hba.conf.backup", "pg_ident.conf", "pg_ident.conf.backup",
+    "pg_logical", "pg_multixact", "pg_notify", "pg_replslot", "pg_serial", "pg_snapshots",
+    "pg_stat", "pg_stat_tmp", "pg_subtrans", "pg_tblspc", "pg_twophase", "pg_wal", "pg_xact",
+    "pgmahout_suspect_relations", "pgpool_remote_start", "pgsql_tmp.pg_wal", "pgsql_tmp.pgmahout",
+    "postgresql.auto.conf", "postgresql.conf", "postmaster.opts", "postmaster.pid", "promote",
+    "recovery.signal", "recovery_1st_stage", "standby.signal", "tablespace_map",
+    "tablespace_map.old",});
+// clang-format on
+
 /// What is at the path of a data directory.
 enum class DirectoryContent : std::uint8_t {
   absent,
-  empty,
+  empty,        ///< or it has only small files that a server or pgmahout has left
   other_files,  ///< files, but no database cluster
   cluster,
   unreadable,  ///< a database cluster whose control file is missing or damaged

@@ -41,10 +41,10 @@ constexpr const char* kStandbys = R"(
 // Servers before 17 lack the column failover.
 constexpr const char* kSlotsInUse = R"(
   SELECT slot_name, active, wal_status,
-         CASE WHEN pg_is_in_recovery() THEN NULL
-              ELSE greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn), 0)::bigint END,
+         greatest(CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END
+                  - restart_lsn, 0)::bigint,
          slot_type = 'logical', (to_jsonb(s) -> 'failover')::bool, {},
-         (SELECT sync_state <> 'async' FROM pg_stat_replication WHERE pid = active_pid)
+         (SELECT sync_state <> 'async' FROM pg_stat_replication WHERE pid = active_pid), age(xmin), age(catalog_xmin)
     FROM pg_replication_slots s WHERE NOT temporary ORDER BY slot_name)";
 
 // Unencrypted connections. Those through Pgpool-II show a node's address, not the real client's.
@@ -100,6 +100,8 @@ std::vector<model::SlotUse> read_slots_in_use(const ports::Rows& rows) {
     slot.failover = row.flag();
     slot.synced = row.flag();
     slot.confirms = row.flag();
+    slot.xmin_age = row.optional_number();
+    slot.catalog_xmin_age = row.optional_number();
   }
   return slots;
 }

@@ -41,7 +41,9 @@ struct RestoreOrder {
   /// others replaced, including tablespaces. False: the directory is new or empty.
   bool in_place = false;
   int processes = 0;     ///< parallel copy processes; 0: as many as for a backup
-  std::string wal_link;  ///< in place: where pg_wal points; empty: it is no link
+  std::string wal_link;  ///< where pg_wal points; empty: it is no link
+  /// In place: where this host has its tablespaces, by OID. The backup may lack some of them.
+  std::map<std::string, std::string> own_tablespaces;
   /// The location of each tablespace, by OID. Set only to restore a standby, which has no recovery
   /// target and never fetches WAL from the repository.
   std::optional<std::map<std::string, std::string>> tablespaces_of_standby;

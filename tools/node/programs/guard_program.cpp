@@ -4,9 +4,13 @@
 #include <string_view>
 
 #include "health_port.hpp"
+#include "model/stack.hpp"
 #include "node/act/alone/alone_keeper.hpp"
+#include "node/act/configuration/last_good.hpp"
 #include "node/act/entrance/entrance_keeper.hpp"
 #include "node/act/entrance/own_door.hpp"
+#include "node/act/expiring_notes.hpp"
+#include "node/act/fence.hpp"
 #include "node/act/guard/delay_marks.hpp"
 #include "node/act/guard/freshness_watch.hpp"
 #include "node/act/ladder/ladders.hpp"
@@ -14,15 +18,18 @@
 #include "node/act/manager.hpp"
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
+#include "node/act/pause.hpp"
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/pooler/lookup_keeper.hpp"
 #include "node/act/prerequisites.hpp"
 #include "node/act/process/tool.hpp"
 #include "node/act/records/alone_record.hpp"
 #include "node/act/records/last_observation.hpp"
-#include "node/act/replication/streaming.hpp"
+#include "node/act/restart.hpp"
+#include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/sites/heal_by_role.hpp"
 #include "node/act/sites/site_watch.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "node/observe/reboot.hpp"
 #include "node/ports/local/icmp_echo.hpp"
 #include "node/ports/local/sign_of_life.hpp"
@@ -95,7 +102,7 @@ model::Result<void> heal_own_site(const act::Context& context) {
   const auto new_shell = [] { return std::make_unique<ports::MachineShell>(); };
   return run_with_others(context, [&] { return context.manager.heal(context, new_shell); },
                          {act::keep_prerequisites, act::mark_time_for_delay, act::climb_ladders,
-                          act::keep_alone_records});
+                          act::keep_alone_records, act::end_lapsed_pauses});
 }
 
 model::Result<void> heal(const act::Context& context) {
@@ -104,10 +111,52 @@ model::Result<void> heal(const act::Context& context) {
   return act::sites::heal_by_role(context, heal_own_site);
 }
 
+// While a node is fenced, a rewind or a restore may be at work in its files.
+void arrange_storage(const act::Context& context) {
+  if (context.server.postmaster() || act::read_fence(context).value_or(model::Fence{})) return;
+  if (const auto done = act::arrange_wal(context); !done)
+    context.log.error("its WAL stays where it is: {}", to_string(done.error()));
+}
+
+void choose_configuration(const act::Context& context) {
+  if (!context.server.postmaster())
+    act::put_back_after_failed_start(context, [&] { return act::last_fatal(context); });
+}
+
+// Patroni's unit starts Patroni, which calls "starting" for each server.
 model::Result<void> pass_gates(const act::Context& context) {
+  const bool starts_server = !model::traits_of(context.cluster).runs_server;
+  if (act::is_noted(context, model::kMakesWayNote))
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::refused,
+                     .what = "PostgreSQL stays down until the primary has started"});
+  if (starts_server) arrange_storage(context);
   auto passed = act::note_start_without_names(context);
   if (passed) passed = act::sites::pass_site_gate(act::within(context, kGate));
-  return passed ? context.manager.pass_gate(act::within(context, kGate)) : passed;
+  if (passed) passed = context.manager.pass_gate(act::within(context, kGate));
+  if (passed && starts_server) choose_configuration(context);
+  return passed;
+}
+
+model::Result<void> start_for_patroni(const act::Context& context) {
+  auto allowed = act::patroni::allow_server_start(context);
+  if (!allowed) return allowed;
+  arrange_storage(context);
+  choose_configuration(context);
+  return {};
+}
+
+// The role shows what this prints.
+model::Result<void> restart_beside(const act::Context& context, const std::string& name) {
+  const auto* primary = context.cluster.find(name);
+  if (primary == nullptr)
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::usage, .what = "the cluster has no node " + name});
+  const auto done = act::restart_for_playbook(context, *primary);
+  if (done) return done;
+  auto error = act::with_last_fatal(context, done.error());
+  std::cout << error.what << (error.hint.empty() ? "" : "; " + error.hint);
+  return std::unexpected(std::move(error));
 }
 
 struct Verb {
@@ -116,28 +165,29 @@ struct Verb {
 };
 
 // "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and the roles run
-// "logins", "replayed" and "reboot-reason". The others are for Patroni and its unit.
-constexpr std::array<Verb, 12> kVerbs{{{"gate", pass_gates},
+// "logins", "reboot-reason" and "restart PRIMARY". The others are for Patroni and its unit.
+constexpr std::array<Verb, 11> kVerbs{{{"gate", pass_gates},
                                        {"promotion", act::patroni::pass_promotion_gate},
                                        {"stopping", act::patroni::stop_for_switchover},
-                                       {"starting", act::patroni::allow_server_start},
+                                       {"starting", start_for_patroni},
                                        {"started", act::patroni::await_server},
                                        {"restart", act::patroni::restart_server},
                                        {"reload", act::patroni::reload_service},
                                        {"watch", watch},
                                        {"heal", heal},
                                        {"logins", put_back_logins},
-                                       {"replayed", act::await_replay_here},
                                        {"reboot-reason", print_reason_to_reboot}}};
 
 model::Result<void> run(const act::Context& context, const std::vector<std::string>& arguments) {
   if (arguments.front() == "leave") return leave(context, arguments.size() > 1);
+  if (arguments.front() == "restart" && arguments.size() > 1)
+    return restart_beside(context, arguments.at(1));
   for (const auto& verb : kVerbs)
     if (verb.name == arguments.front()) return verb.body(context);
   return std::unexpected(model::Error{
       .kind = model::ErrorKind::usage,
       .what = "unknown command: " + arguments.front(),
-      .hint = "the commands are gate, watch, heal, logins, replayed, reboot-reason and leave; with "
+      .hint = "the commands are gate, watch, heal, logins, reboot-reason and leave; with "
               "Patroni also promotion, stopping, starting, started, restart and reload"});
 }
 

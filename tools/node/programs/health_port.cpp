@@ -1,10 +1,13 @@
 #include "health_port.hpp"
 
+#include <netdb.h>
+
 #include <algorithm>
 #include <array>
 #include <string>
 #include <string_view>
 
+#include "node/act/entrance/stranded_clients.hpp"
 #include "node/act/guard/health_answer.hpp"
 #include "node/act/records/port_notes.hpp"
 #include "settings/address.hpp"
@@ -38,6 +41,20 @@ ports::Duration longest_wait(MHD_Connection* connection) {
                       : settings::read_number(settings::real("ms", 0, kLongestWaitMs), wait);
   return ports::Duration{
       static_cast<std::int64_t>(std::clamp(milliseconds.value_or(0), 0.0, kLongestWaitMs))};
+}
+
+bool is_from_node(const model::Cluster& cluster, MHD_Connection* connection) {
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): the library has no other way
+  const auto* client = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
+  std::array<char, NI_MAXHOST> printed{};
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-union-access)
+  if (client == nullptr || getnameinfo(client->client_addr, sizeof(sockaddr_in6), printed.data(),
+                                       printed.size(), nullptr, 0, NI_NUMERICHOST) != 0)
+    return false;
+  const auto address = settings::parse_address(printed.data());
+  return address && std::ranges::any_of(cluster.nodes, [&](const model::Node& node) {
+           return settings::parse_address(node.address) == address;
+         });
 }
 
 unsigned status_of(decide::Offer offer) {
@@ -92,7 +109,15 @@ MHD_Result HealthPort::answer(void* self, MHD_Connection* connection, const char
     status = turns_away ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK;
     body = turns_away ? "no commits" : "open";
   }
-  if (asks && body.empty()) status = port.status_of(connection, path);
+  if (asks && std::string_view(path) == act::kClientsPath) {
+    const auto clients = is_from_node(port.context_.cluster, connection)
+                             ? act::clients_of_vip(port.context_)
+                             : std::nullopt;
+    status = clients ? MHD_HTTP_OK : MHD_HTTP_NOT_FOUND;
+    body = clients.value_or("");
+  } else if (asks && body.empty()) {
+    status = port.status_of(connection, path);
+  }
   MHD_Response* response =
       MHD_create_response_from_buffer(body.size(), body.data(), MHD_RESPMEM_MUST_COPY);
   const auto queued = MHD_queue_response(connection, status, response);

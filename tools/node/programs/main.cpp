@@ -14,7 +14,7 @@ struct Program {
   int (*run)(int argc, char** argv);
 };
 
-constexpr std::array<Program, 10> kPrograms{{{"failover", run_failover},
+constexpr std::array<Program, 11> kPrograms{{{"failover", run_failover},
                                              {"follow_primary", run_follow_primary},
                                              {"escalation", run_escalation},
                                              {"de_escalation", run_de_escalation},
@@ -23,7 +23,8 @@ constexpr std::array<Program, 10> kPrograms{{{"failover", run_failover},
                                              {"node", run_node},
                                              {"guard", run_guard},
                                              {"backup", run_backup},
-                                             {"metrics", run_metrics}}};
+                                             {"metrics", run_metrics},
+                                             {"wake_clients", run_wake_clients}}};
 
 }  // namespace
 

@@ -14,5 +14,6 @@ namespace pgmahout {
 [[nodiscard]] int run_guard(int argc, char** argv);
 [[nodiscard]] int run_backup(int argc, char** argv);
 [[nodiscard]] int run_metrics(int argc, char** argv);
+[[nodiscard]] int run_wake_clients(int argc, char** argv);
 
 }  // namespace pgmahout

@@ -34,6 +34,8 @@ std::vector<Broken> broken_replication() {
        {"slot.inactive"}},
       {"slot.inactive", "n1",
        [](Diagnosed& reported) { reported.server(0).slots[0].active = false; }},
+      {"slot.unused", "n0",
+       [](Diagnosed& reported) { reported.server(0).slots.push_back({.name = "barman"}); }},
       {"replication.frozen", "n1",
        [](Diagnosed& reported) {
          reported.cut(1);

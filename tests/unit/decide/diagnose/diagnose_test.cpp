@@ -60,8 +60,8 @@ TEST_CASE("each fault gets its diagnosis and no other") {
   }
 }
 
-TEST_CASE("every rule has a case; failover.waits needs two faults and has its own test") {
-  std::set<std::string> tried{"failover.waits"};
+TEST_CASE("every rule has a case; those that need two faults have their own tests") {
+  std::set<std::string> tried{"failover.waits", "change.unfinished"};
   for (const auto& broken : everything_broken()) tried.insert(broken.id);
   std::set<std::string> rules;
   for (const auto& rule : decide::kRuleBook) {
@@ -71,6 +71,15 @@ TEST_CASE("every rule has a case; failover.waits needs two faults and has its ow
       CHECK_FALSE(text.empty());
   }
   CHECK(tried == rules);
+}
+
+TEST_CASE("an operation that has stopped the primary explains the rest") {
+  Diagnosed reported;
+  reported.stop(0);
+  for (int id = 0; id < 3; ++id) reported.node(id).pause = model::Pause{.owner = model::kByRestore};
+  const auto diagnoses = reported.diagnose();
+  REQUIRE(ids_of(diagnoses) == std::vector<std::string>{"change.unfinished "});
+  CHECK(diagnoses.found.front().next.contains("run the restore again"));
 }
 
 TEST_CASE("no finding of the status has two rows") {

@@ -38,7 +38,7 @@ void name_what_stays(const LeftBehindQuestion& question, model::Proposal& propos
   std::string lost;
   for (const auto& [slot, obstacle] : fates) {
     if (obstacle.empty()) continue;
-    lines.push_back("the logical slot " + slot.name);
+    lines.push_back("the " + title_of(slot));
     lost += (lost.empty() ? "" : "; ") + lines.back() + " would be lost: " + obstacle;
   }
   proposal.preconditions.push_back(

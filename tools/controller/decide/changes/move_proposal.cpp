@@ -1,6 +1,7 @@
 #include "controller/decide/changes/move_proposal.hpp"
 
 #include "controller/decide/changes/preconditions.hpp"
+#include "model/logical_slots.hpp"
 
 namespace pgmahout::decide {
 
@@ -29,10 +30,12 @@ model::Precondition one_replica_follows(const model::Node& primary,
 
 }  // namespace
 
-model::Precondition no_slot_stays(const model::ServerReport& primary, bool allow_slot_loss) {
+model::Precondition no_slot_stays(const Evidence& evidence, bool allow_slot_loss) {
   std::vector<std::string> names;
-  for (const auto& slot : primary.slots)
-    if (slot.logical && !allow_slot_loss) names.push_back(slot.name);
+  for (const auto& slot : evidence.server(*evidence.primary)->slots)
+    if ((slot.logical || model::is_slot_of_other_program(evidence.cluster, slot.name)) &&
+        !allow_slot_loss)
+      names.push_back(slot.name);
   return holds_unless("move.slots", names.empty() ? "" : listed(names) + " would stay behind");
 }
 
@@ -71,8 +74,7 @@ model::Proposal propose_move(const Evidence& evidence,
   if (evidence.primary == nullptr) return proposal;
   proposal.from = evidence.primary->name;
   proposal.preconditions.push_back(one_replica_follows(*evidence.primary, source));
-  proposal.preconditions.push_back(
-      no_slot_stays(*evidence.server(*evidence.primary), allow_slot_loss));
+  proposal.preconditions.push_back(no_slot_stays(evidence, allow_slot_loss));
   return proposal;
 }
 

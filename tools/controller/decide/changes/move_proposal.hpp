@@ -19,7 +19,6 @@ namespace pgmahout::decide {
 [[nodiscard]] model::Proposal propose_undoing_move(const Evidence& evidence, bool replica_is_gone);
 
 /// For a change of primary to a server outside of the cluster, which has no copies of slots.
-[[nodiscard]] model::Precondition no_slot_stays(const model::ServerReport& primary,
-                                                bool allow_slot_loss);
+[[nodiscard]] model::Precondition no_slot_stays(const Evidence& evidence, bool allow_slot_loss);
 
 }  // namespace pgmahout::decide

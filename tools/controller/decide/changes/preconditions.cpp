@@ -64,9 +64,10 @@ void require_kind(PreconditionId rule, const model::Node* node,
 void require_same_sorting(const Evidence& evidence, const model::Node* node,
                           model::Proposal& proposal) {
   const auto* report = node == nullptr ? nullptr : evidence.report(*node);
-  if (const auto* sorting = report == nullptr ? nullptr : report->trouble(model::kSortingTrouble))
-    proposal.preconditions.push_back(
-        holds_unless("candidate.sorting", sorting->what, {.node = node->name}));
+  for (const char* topic : {model::kSortingTrouble, model::kUncomparedTrouble})
+    if (const auto* sorting = report == nullptr ? nullptr : report->trouble(topic))
+      proposal.preconditions.push_back(
+          holds_unless("candidate.sorting", sorting->what, {.node = node->name}));
 }
 
 Precondition commits_go_on_without(const Evidence& evidence, const model::Node& node) {
@@ -92,7 +93,8 @@ Precondition every_node_answers(const Evidence& evidence) {
 Precondition one_primary(const Evidence& evidence) {
   const auto writers = evidence.nodes_where(&Evidence::accepts_writes);
   if (writers.empty())
-    return holds_unless("primary.one", "no node accepts writes", {}, "use pgmahout failover");
+    return holds_unless("primary.one", "no node accepts writes", {},
+                        "pgmahout status says why, and whether to use pgmahout failover");
   if (writers.size() > 1)
     return holds_unless("primary.one", listed(writers) + " accept writes", {},
                         "pgmahout fence the one that the others do not follow");

@@ -138,7 +138,7 @@ model::Proposal propose_site_switchover(const Evidence& from, const Evidence& to
   if (!has_begun_site_change(from)) checks.push_back(others_stream(from));
   checks.push_back(none_is_down(to));
   if (checks.back().holds) checks.push_back(holds_unless("site.follows", why_not_near(to)));
-  checks.push_back(no_slot_stays(*from.server(*from.primary), allow_slot_loss));
+  checks.push_back(no_slot_stays(from, allow_slot_loss));
   return proposal;
 }
 

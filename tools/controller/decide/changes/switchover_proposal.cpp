@@ -24,9 +24,10 @@ Precondition candidate_is_known(const SwitchoverRequest& request, const model::N
 // Why that standby would make a poor primary, as its own node knows; empty if it is sound.
 std::string flaw_of(const Evidence& evidence, const model::Node& node) {
   const auto* report = evidence.report(node);
-  for (const char* topic : {model::kHandoverTrouble, model::kFullTrouble, model::kPagesTrouble})
+  for (const char* topic :
+       {model::kHandoverTrouble, model::kFullTrouble, model::kPagesTrouble, model::kLacksTrouble})
     if (const auto* trouble = report == nullptr ? nullptr : report->trouble(topic))
-      return trouble->what;
+      return (trouble->topic == model::kLacksTrouble ? "it lacks " : "") + trouble->what;
   return "";
 }
 

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "controller/decide/changes/preconditions.hpp"
+#include "model/logical_slots.hpp"
 
 namespace pgmahout::decide {
 
@@ -125,6 +126,10 @@ class UpgradePlanner {
         if (const auto texts = answer->obstacles.find(std::string(rule->id));
             texts != answer->obstacles.end())
           all.append_range(texts->second);
+    if (rule == "upgrade.slots" && evidence_.primary != nullptr)
+      for (const auto& slot : evidence_.server(*evidence_.primary)->slots)
+        if (!slot.logical && model::is_slot_of_other_program(evidence_.cluster, slot.name))
+          all.push_back("the physical slot " + slot.name + " stays behind");
     return fmt::format("{}", fmt::join(all, "; "));
   }
 
@@ -204,6 +209,17 @@ class UpgradePlanner {
                         is_open_ ? "pgmahout upgrade cancel, which also updates them" : "");
   }
 
+  [[nodiscard]] model::Precondition sorting_is_settled() const {
+    std::vector<std::string> doubts;
+    for (const auto& node : evidence_.cluster.nodes)
+      for (const char* topic :
+           {model::kIndexesTrouble, model::kSortingTrouble, model::kUncomparedTrouble})
+        if (const auto* report = evidence_.report(node);
+            report != nullptr && report->trouble(topic))
+          doubts.push_back(node.name + ": " + report->trouble(topic)->what);
+    return holds_unless("upgrade.sorting", fmt::format("{}", fmt::join(doubts, "; ")));
+  }
+
   // The offline way back must work when the new version does not.
   void add_conditions(const std::vector<UpgradePhase>& phases,
                       std::vector<model::Precondition>& all) const {
@@ -218,6 +234,7 @@ class UpgradePlanner {
     };
     if (record_.stage == UpgradeStage::preparing) all.push_back(nodes_have_our_version());
     for (const auto rule : kObstaclesOfBothWays) add(rule);
+    if (!record_.is_switched()) all.push_back(sorting_is_settled());
     if (record_.stage == UpgradeStage::prepared) add("upgrade.pg_upgrade");
     if (!wish_.allow_slot_loss && (is_a_switch(phase) || phase == UpgradePhase::check))
       add("upgrade.slots");

@@ -86,6 +86,10 @@ bool pgpool_hangs(const Case& seen, const model::Node& node) {
 Sighting sighting_of(const Case& seen, const model::Finding& finding) {
   Sighting sighting{
       DiagnosisId(FindingId(finding.id).index), finding.node, {finding.what}, finding.severity};
+  // The next step depends on the cause.
+  if (is_finding(finding, "clients.cannot_write") || is_finding(finding, "failover.paused") ||
+      is_finding(finding, "change.unfinished") || is_finding(finding, "connections.used_up"))
+    sighting.next = finding.next;
   const model::Node* node = seen.given.cluster.find(finding.node);
   if (node == nullptr) return sighting;
   if (is_finding(finding, "standby.not_streaming")) refine_stopped_stream(seen, *node, sighting);

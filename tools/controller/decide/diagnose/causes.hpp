@@ -15,6 +15,7 @@ struct Sighting {
   std::string node;                         ///< empty: the whole cluster
   std::vector<std::string> evidence;        ///< one fact a line
   std::optional<model::Severity> severity;  ///< overrides the rule's
+  std::string next;                         ///< likewise, unless it is empty
 };
 
 /// A sighting for every finding of the status, and for what the logs, the machines and verify show

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "controller/decide/diagnose/causes.hpp"
+#include "decide/status/advice.hpp"
 
 namespace pgmahout::decide {
 
@@ -95,6 +96,11 @@ static_assert(std::ranges::all_of(kExplanations, [](const Explanation& each) {
 }  // namespace
 
 bool explains(const model::Diagnosis& cause, const model::Diagnosis& effect) {
+  if (overrules(cause.id, effect.id) &&
+      (cause.node == effect.node ||
+       (cause.id != "connections.used_up" &&
+        (cause.id != "backup.going_back" || cause.severity == model::Severity::critical))))
+    return true;
   return std::ranges::any_of(kExplanations, [&](const Explanation& each) {
     return matches_id(each.cause, cause.id) && matches_id(each.effect, effect.id) &&
            (each.where == Where::anywhere || cause.node == effect.node);

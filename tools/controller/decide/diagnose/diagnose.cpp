@@ -12,14 +12,14 @@ using model::Diagnosis;
 
 std::vector<Diagnosis> diagnoses_of(std::vector<Sighting> sightings) {
   std::vector<Diagnosis> all;
-  for (auto& [rule, node, evidence, severity] : sightings)
+  for (auto& [rule, node, evidence, severity, next] : sightings)
     all.push_back({.id = std::string(rule->id),
                    .severity = severity.value_or(rule->severity),
                    .node = node,
                    .what = with_names(rule->what, {.node = node}),
                    .evidence = std::move(evidence),
                    .why = with_names(rule->why, {.node = node}),
-                   .next = with_names(rule->next, {.node = node})});
+                   .next = next.empty() ? with_names(rule->next, {.node = node}) : next});
   return all;
 }
 

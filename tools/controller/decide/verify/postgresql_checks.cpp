@@ -160,7 +160,7 @@ void judge_slot(const ServerReport& primary, const model::Node& standby, Outcome
 void judge_orphans(const ServerReport& server, const std::vector<std::string>& wanted,
                    Outcome& outcome) {
   for (const model::SlotUse& slot : server.slots)
-    if (!slot.logical && !slot.active && !std::ranges::contains(wanted, slot.name))
+    if (!slot.logical && !slot.active && !slot.synced && !std::ranges::contains(wanted, slot.name))
       outcome.fail("orphan slot " + slot.name + " keeps WAL that no standby uses");
 }
 

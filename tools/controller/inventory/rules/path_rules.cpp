@@ -16,6 +16,7 @@ constexpr std::array<std::string_view, 2> kPaths{"pgmahout_postgresql_archive_di
                                                  "pgmahout_postgresql_data_directory"};
 constexpr std::array<std::string_view, 1> kData{"pgmahout_postgresql_data_directory"};
 constexpr std::array<std::string_view, 1> kArchive{"pgmahout_postgresql_archive_directory"};
+constexpr std::array<std::string_view, 1> kWalPath{"pgmahout_postgresql_wal_directory"};
 
 bool is_inside(const fs::path& inner, const fs::path& outer) {
   return std::mismatch(outer.begin(), outer.end(), inner.begin(), inner.end()).first == outer.end();
@@ -74,7 +75,19 @@ void own_archive_directory(const RuleContext& context) {
   refuse_system(context, context.cluster().postgresql.archive_directory);
 }
 
-constexpr std::array<Rule, 4> kPathRules{{
+void own_wal_directory(const RuleContext& context) {
+  const auto& postgresql = context.cluster().postgresql;
+  if (postgresql.wal_directory.empty()) return;
+  refuse_system(context, postgresql.wal_directory);
+  for (const auto& other : {postgresql.data_directory, postgresql.archive_directory})
+    if (is_inside(postgresql.wal_directory, other) || is_inside(other, postgresql.wal_directory))
+      context.refuse(fmt::format("{} and {} overlap", postgresql.wal_directory, other),
+                     "give the WAL a directory of its own");
+}
+
+constexpr std::array<Rule, 5> kPathRules{{
+    {"own-wal-directory", "The WAL's directory is apart from the data, the archive and the system.",
+     kWalPath, own_wal_directory},
     {"data-and-archive-apart", "The data directory and the archive do not contain each other.",
      kPaths, data_and_archive_apart},
     {"own-data-directory", "The data directory is not a system directory.", kData,

@@ -102,6 +102,15 @@ const model::Node* Evidence::silent_primary() const {
   return sender != nullptr && is_silent(*sender) ? sender : nullptr;
 }
 
+const model::Node* Evidence::full_primary() const {
+  if (primary != nullptr) return nullptr;
+  for (const model::Node& node : cluster.nodes)
+    if (const auto* own = report(node); own != nullptr && own->ran_as_primary && !own->fence &&
+                                        own->trouble(model::kConnectionsTrouble) != nullptr)
+      return &node;
+  return nullptr;
+}
+
 bool Evidence::accepts_writes(const model::Node& node) const {
   return seen.at(node.id).accepts_writes();
 }

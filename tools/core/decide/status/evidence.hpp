@@ -39,6 +39,8 @@ struct Evidence {
   /// A silent node that a standby streams from while that standby's ports commit, or null. Only our
   /// way to it is broken.
   [[nodiscard]] const model::Node* silent_primary() const;
+  /// A primary that cannot tell its state, because not even we get a connection; or null.
+  [[nodiscard]] const model::Node* full_primary() const;
 
   // These are false for a silent node.
   [[nodiscard]] bool accepts_writes(const model::Node& node) const;

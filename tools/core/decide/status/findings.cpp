@@ -8,8 +8,10 @@
 
 #include "decide/backup/due.hpp"
 #include "decide/backup/holes.hpp"
+#include "decide/status/advice.hpp"
 #include "decide/status/finding_list.hpp"
 #include "decide/status/site_status.hpp"
+#include "decide/status/slot_findings.hpp"
 #include "model/commit_guard_names.hpp"
 #include "model/entrance.hpp"
 #include "model/layout.hpp"
@@ -92,7 +94,8 @@ void add_primaries(const Evidence& evidence, Findings& findings) {
         listed(writers) + " accept writes" +
             (evidence.primary == nullptr ? ""
                                          : "; the current primary is " + evidence.primary->name));
-  else if (evidence.primary == nullptr && evidence.silent_primary() == nullptr) {
+  else if (evidence.primary == nullptr && evidence.silent_primary() == nullptr &&
+           evidence.full_primary() == nullptr) {
     auto& finding = findings.add(
         "primary.none", "",
         writers.empty() ? "no node that answers is primary: clients cannot write at the ports " +
@@ -166,7 +169,18 @@ void add_troubles(const model::Node& node, const model::NodeReport& report, Find
   }
   if (const auto* socket = report.trouble(model::kSocketTrouble))
     findings.add("server.socket", node.name, "its server runs without its socket " + socket->what);
-  if (!report.server || report.server->config_errors.empty()) return;
+  if (const auto* rejected = report.trouble(model::kRejectedTrouble))
+    findings.add("server.rejected_files", node.name,
+                 "at " + rejected->since + " " + rejected->what);
+  if (const auto* held = report.trouble(model::kConnectionsTrouble))
+    findings.add("connections.used_up", node.name, held->what).next +=
+        ". To end them now, on " + node.name + ": " + held->next;
+  if (!report.server || report.server->config_errors.empty()) {
+    if (const auto* start = report.trouble(model::kNextStartTrouble))
+      findings.add("server.next_start", node.name,
+                   "its server would not start again: " + start->what);
+    return;
+  }
   // These two make a reload apply nothing at all.
   const auto stops_reload = [](const std::string& error) {
     return error.ends_with("syntax error") ||
@@ -182,7 +196,10 @@ void add_damage(const Evidence& evidence, const model::Node& node, const model::
   if (const auto* pages = report.trouble(model::kPagesTrouble)) {
     auto& finding = findings.add("data.damaged", node.name, pages->what);
     if (&node == evidence.primary)
-      finding.next = "pgmahout switchover; " + node.name + " is then copied afresh. Check its disk";
+      finding.next =
+          "pgmahout-heal switches over after a minute, if that loses nothing; by hand: pgmahout "
+          "switchover. " +
+          node.name + " is then copied afresh. Check its disk";
   }
   if (const auto* stuck = report.trouble(model::kStuckTrouble)) {
     auto& finding = findings.add("node.stuck", node.name, stuck->what);
@@ -207,6 +224,15 @@ void add_system(const model::Node& node, const model::NodeReport& report, Findin
     findings.add("sorting.differs", node.name, "it may sort text differently: " + sorting->what);
   if (const auto* indexes = report.trouble(model::kIndexesTrouble))
     findings.add("sorting.changed", node.name, "its indexes may be out of order: " + indexes->what);
+  if (const auto* unknown = report.trouble(model::kUncomparedTrouble))
+    findings.add("sorting.unknown", node.name,
+                 "it cannot compare its collations: " + unknown->what);
+  if (const auto* lacks = report.trouble(model::kLacksTrouble))
+    findings.add("server.lacks", node.name, "it lacks " + lacks->what);
+  if (const auto* invalid = report.trouble(model::kInvalidIndexTrouble))
+    findings.add("index.invalid", node.name, "these indexes are invalid: " + invalid->what);
+  if (const auto* place = report.trouble(model::kWalPlaceTrouble))
+    findings.add("wal.elsewhere", node.name, "its WAL is not in " + place->what + " yet");
   if (const auto* guard = report.trouble(model::kCommitGuardTrouble))
     findings.add("commits.unguarded", node.name, guard->what);
   if (const auto* reboot = report.trouble(model::kRebootTrouble))
@@ -229,10 +255,6 @@ void find_in_servers(const Evidence& evidence, Findings& findings) {
 }
 
 // Replication.
-
-std::string whole_mebibytes(std::int64_t bytes) {
-  return std::to_string(bytes / (std::int64_t{1} << 20U)) + " MiB";
-}
 
 std::string not_streaming_reason(const Evidence& evidence, const model::Node& node) {
   const std::string& primary = evidence.primary->name;
@@ -285,24 +307,6 @@ void add_standby(const Evidence& evidence, const model::Node& node, const Status
   if (const auto lag = (node.witness ? row->flush_lag_bytes : row->lag_bytes).value_or(0);
       lag > limits.lag_bytes)
     findings.add("standby.behind", node.name, "it is " + whole_mebibytes(lag) + " behind");
-}
-
-void add_slot(const Evidence& evidence, const model::Node& node, Findings& findings) {
-  const auto* slot = evidence.slot(node);
-  const std::string its_slot = "its slot " + node.slot_name + " on " + evidence.primary->name;
-  if (slot == nullptr) {
-    findings.add("slot.missing", node.name, its_slot + " is missing");
-  } else if (slot->wal_status == "lost") {
-    findings.add("slot.lost", node.name, its_slot + " has lost WAL that it needs");
-  } else if (!slot->active && !(node.is_delayed() && evidence.is_in_place(node))) {
-    auto& finding =
-        findings.add("slot.inactive", node.name,
-                     its_slot + " keeps " + whole_mebibytes(slot->retained_bytes.value_or(0)) +
-                         " of WAL for it");
-    finding.next += "; beyond max_slot_wal_keep_size (" +
-                    evidence.cluster.postgresql.max_slot_wal_keep_size +
-                    ") it must be copied again";
-  }
 }
 
 void add_confirmations(const Evidence& evidence, const model::ServerReport& primary,
@@ -375,8 +379,9 @@ void find_in_replication(const Evidence& evidence, const StatusLimits& limits, F
   for (const model::Node& node : evidence.cluster.nodes) {
     if (&node == evidence.primary || !evidence.cluster.receives_wal(node)) continue;
     add_standby(evidence, node, limits, findings);
-    add_slot(evidence, node, findings);
+    add_slot_of_node(evidence, node, findings);
   }
+  add_unused_slots(evidence, findings);
 }
 
 // The cluster manager and the virtual IP.
@@ -550,27 +555,30 @@ const model::Node* closed_entrance(const Evidence& evidence) {
   return are_all ? evidence.cluster.find(closed.front()) : nullptr;
 }
 
-// Why the primary itself lets no client commit, or empty.
-std::string primarys_obstacle(const Evidence& evidence) {
-  if (evidence.primary == nullptr) return "";
-  const auto& report = *evidence.report(*evidence.primary);
+// Why the primary itself lets no client commit, or null.
+const model::Trouble* primarys_obstacle(const Evidence& evidence) {
+  const auto* primary = evidence.primary == nullptr ? evidence.full_primary() : evidence.primary;
+  if (primary == nullptr) return nullptr;
+  const auto& report = *evidence.report(*primary);
   const auto* trouble = report.trouble(model::kServerTrouble);
-  if (trouble == nullptr) trouble = report.trouble(model::kClientsLockedTrouble);
-  return trouble == nullptr ? "" : trouble->what;
+  return trouble == nullptr ? report.trouble(model::kClientsLockedTrouble) : trouble;
 }
 
 // The innermost fault is named. Returns whether there is one.
 bool add_closed_ports(const Evidence& evidence, Findings& findings) {
   const std::string at_all_ports =
       "no client can commit at the ports " + all_write_ports(evidence.cluster) + ": ";
-  if (const auto obstacle = primarys_obstacle(evidence); !obstacle.empty()) {
-    findings.add("clients.cannot_write", evidence.primary->name, at_all_ports + obstacle);
+  const auto* primary = evidence.primary == nullptr ? evidence.full_primary() : evidence.primary;
+  if (const auto* obstacle = primarys_obstacle(evidence)) {
+    auto& finding =
+        findings.add("clients.cannot_write", primary->name, at_all_ports + obstacle->what);
+    if (!obstacle->next.empty()) finding.next = obstacle->next;
     return true;
   }
   const auto* entrance = closed_entrance(evidence);
   if (entrance == nullptr) return false;
   const auto& door = *evidence.report(*entrance)->trouble(model::kDoorTrouble);
-  if (evidence.primary == nullptr) {
+  if (primary == nullptr) {
     findings.add("clients.cannot_write", entrance->name, at_all_ports + "there is no primary");
     return true;
   }
@@ -592,7 +600,7 @@ void find_in_entrance(const Evidence& evidence, Findings& findings) {
   const auto* entrance = closed_entrance(evidence);
   // Then every node's ports fail, and would only repeat that.
   const bool lacks_primary =
-      is_closed && (evidence.primary == nullptr || !primarys_obstacle(evidence).empty());
+      is_closed && (evidence.primary == nullptr || primarys_obstacle(evidence) != nullptr);
   for (const model::Node& node : evidence.cluster.nodes) {
     const auto* report = evidence.report(node);
     if (report == nullptr) continue;
@@ -644,10 +652,16 @@ void add_pauses(const Evidence& evidence, Findings& findings) {
     return !all.is_silent(node) && !all.is_paused(node);
   });
   const auto& pause = *evidence.report(*evidence.cluster.find(paused.back()))->pause;
-  findings.add("failover.paused", "",
-               "automatic failover is PAUSED on " + listed(paused) +
-                   (others.empty() ? "" : ", and not on " + listed(others)) + " since " +
-                   pause.since + ": " + pause.reason);
+  const std::string advice = advice_for_pause(pause.owner);
+  findings
+      .add("failover.paused", "",
+           "automatic failover is PAUSED on " + listed(paused) +
+               (others.empty() ? "" : ", and not on " + listed(others)) + " since " + pause.since +
+               ": " + pause.reason)
+      .next = advice;
+  if (pause.owner != model::kByPerson && evidence.primary == nullptr)
+    findings.add("change.unfinished", "", "pgmahout has stopped the primary: " + pause.reason)
+        .next = advice;
 }
 
 void add_unguarded(const Evidence& evidence, Findings& findings) {
@@ -910,7 +924,7 @@ std::vector<model::Finding> status_findings(const Evidence& evidence, const Stat
   find_in_links(evidence, findings);
   find_in_encryption(evidence, findings);
   find_in_backups(evidence, findings);
-  return std::move(findings).worst_first();
+  return with_causes_first(std::move(findings).worst_first());
 }
 
 NotStreaming why_not_streaming(const Evidence& evidence, const model::Node& node) {

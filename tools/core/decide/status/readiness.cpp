@@ -65,6 +65,7 @@ std::string missing_guards(const Evidence& evidence) {
 
 std::string no_failover(const Evidence& evidence, const std::vector<Finding>& findings) {
   if (const auto* silent = evidence.silent_primary()) return silent->name + " does not answer";
+  if (const auto* full = evidence.full_primary()) return full->name + " has no free connection";
   if (evidence.primary == nullptr) return "there is no primary";
   if (!evidence.nodes_where(&Evidence::is_paused).empty()) return "automatic failover is paused";
   if (std::ranges::contains(findings, "clients.cannot_write", &Finding::id))

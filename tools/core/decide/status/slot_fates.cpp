@@ -16,7 +16,7 @@ bool has_usable_copy(const model::ServerReport& standby, const std::string& name
                      SlotCopier copier) {
   const auto copy = std::ranges::find(standby.slots, name, &model::SlotUse::name);
   return copy != standby.slots.end() && copy->wal_status != "lost" && copy->synced &&
-         (copier == SlotCopier::postgresql || !copy->active);
+         (copier == SlotCopier::postgresql || !copy->logical || !copy->active);
 }
 
 std::string without_copier(const model::Cluster& cluster) {
@@ -31,8 +31,9 @@ std::string obstacle_for(const Evidence& evidence, const model::SlotUse& slot,
                          const model::Node* successor) {
   const auto copier = model::slot_copier(evidence.cluster);
   if (slot.wal_status == "lost") return "it has lost WAL or rows that it needs";
-  if (copier == SlotCopier::none) return without_copier(evidence.cluster);
-  if (copier == SlotCopier::postgresql && !slot.failover) return "it was made without failover";
+  if (slot.logical && copier == SlotCopier::none) return without_copier(evidence.cluster);
+  if (slot.logical && copier == SlotCopier::postgresql && !slot.failover)
+    return "it was made without failover";
   const auto standbys = evidence.nodes_where([&](const Evidence&, const model::Node& node) {
     return &node != evidence.primary && node.may_lead() && evidence.server(node) != nullptr &&
            (successor == nullptr || &node == successor);
@@ -54,8 +55,13 @@ std::vector<model::SlotFate> slot_fates(const Evidence& evidence, const model::N
   const auto* primary = evidence.primary == nullptr ? nullptr : evidence.server(*evidence.primary);
   if (primary == nullptr) return fates;
   for (const auto& slot : primary->slots)
-    if (slot.logical) fates.push_back({slot, obstacle_for(evidence, slot, successor)});
+    if (slot.logical || model::is_slot_of_other_program(evidence.cluster, slot.name))
+      fates.push_back({slot, obstacle_for(evidence, slot, successor)});
   return fates;
+}
+
+std::string title_of(const model::SlotUse& slot) {
+  return (slot.logical ? "logical slot " : "physical slot ") + slot.name;
 }
 
 }  // namespace pgmahout::decide

@@ -11,4 +11,7 @@ namespace pgmahout::decide {
 [[nodiscard]] std::vector<model::SlotFate> slot_fates(const Evidence& evidence,
                                                       const model::Node* successor = nullptr);
 
+/// "logical slot orders", "physical slot barman".
+[[nodiscard]] std::string title_of(const model::SlotUse& slot);
+
 }  // namespace pgmahout::decide

@@ -77,24 +77,26 @@ model::ClusterStatus judge_status(const model::Cluster& cluster, const model::Re
                                   const StatusLimits& limits) {
   const Evidence evidence = gather(cluster, reports);
   const auto vip_holders = evidence.nodes_where(&Evidence::holds_vip);
-  model::ClusterStatus status{.cluster = cluster.name,
-                              .primary = name_or_empty(evidence.primary),
-                              .leader = name_or_empty(evidence.leader),
-                              .vip = model::entrance_address(cluster),
-                              .vip_moves = model::entrance_moves(cluster),
-                              .vip_holder = vip_holders.empty() ? "" : vip_holders.front(),
-                              .quorum = has_quorum_somewhere(evidence),
-                              .findings = status_findings(evidence, limits),
-                              .last_change = last_change(evidence),
-                              .second_repository = second_repository(evidence),
-                              .last_test_restore = last_test_restore(evidence),
-                              .last_backup = last_backup(evidence),
-                              .manager = model::traits_of(cluster).manager,
-                              .arbiter = model::traits_of(cluster).arbiter};
+  model::ClusterStatus status{
+      .cluster = cluster.name,
+      .primary =
+          name_or_empty(evidence.primary == nullptr ? evidence.full_primary() : evidence.primary),
+      .leader = name_or_empty(evidence.leader),
+      .vip = model::entrance_address(cluster),
+      .vip_moves = model::entrance_moves(cluster),
+      .vip_holder = vip_holders.empty() ? "" : vip_holders.front(),
+      .quorum = has_quorum_somewhere(evidence),
+      .findings = status_findings(evidence, limits),
+      .last_change = last_change(evidence),
+      .second_repository = second_repository(evidence),
+      .last_test_restore = last_test_restore(evidence),
+      .last_backup = last_backup(evidence),
+      .manager = model::traits_of(cluster).manager,
+      .arbiter = model::traits_of(cluster).arbiter};
   status.findings.append_range(precautions_left(cluster));
   status.readiness = judge_readiness(evidence, status.findings);
   status.site = site_status(evidence);
-  status.logical_slots = slot_fates(evidence);
+  status.slots = slot_fates(evidence);
   if (site_follows(evidence)) status.last_backup = status.second_repository = "";
   for (const model::Node& node : cluster.nodes) status.nodes.push_back(node_status(evidence, node));
   return status;

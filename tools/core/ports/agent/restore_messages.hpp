@@ -67,6 +67,28 @@ struct DumpRequest : PrivateRequest {
                                           MessageField{"tables", &DumpRequest::tables}});
 };
 
+/// An earlier table comes into the live database, under another name.
+struct TableRequest : PrivateRequest {
+  std::string database;
+  std::string table;  ///< as SQL names it
+  std::string name;   ///< of the new table, as it is
+
+  static constexpr std::string_view kOperation = "restore-table";
+  static constexpr auto kFields = std::tuple_cat(
+      PrivateRequest::kFields, std::tuple{MessageField{"database", &TableRequest::database},
+                                          MessageField{"table", &TableRequest::table},
+                                          MessageField{"name", &TableRequest::name}});
+};
+
+struct TableAnswer {
+  std::string made;  ///< "public.old has 3 rows, and belongs to app"
+  std::string last_commit;
+
+  static constexpr auto kFields =
+      std::tuple{MessageField{"made", &TableAnswer::made},
+                 MessageField{"last_commit", &TableAnswer::last_commit}};
+};
+
 /// The answer to a dump or a preparation.
 struct RestoredAnswer {
   std::string last_commit;  ///< its time; empty: unknown

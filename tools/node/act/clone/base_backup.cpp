@@ -38,6 +38,7 @@ std::vector<std::string> base_backup_argv(const Context& context, const BaseBack
       // At this interval the WAL streamer checks that its parent lives,
       // so a killed copy frees its slot within a second.
       "--status-interval=1"};
+  if (!backup.wal.empty()) argv.push_back("--waldir=" + backup.wal);
   if (!backup.max_rate.empty()) argv.push_back("--max-rate=" + backup.max_rate);
   for (const auto& [from, to] : backup.tablespaces)
     if (from != to)

@@ -26,6 +26,7 @@ struct BaseBackup {
   std::string max_rate;
   TablespaceMap tablespaces;
   std::string slot;  ///< empty: the node's own
+  std::string wal;   ///< where pg_wal leads; empty: it is no link
 };
 
 /// The command line of pg_basebackup.

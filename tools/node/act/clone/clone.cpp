@@ -6,6 +6,7 @@
 #include "node/act/journal.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/replication/streaming.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "node/observe/data_directory.hpp"
 #include "node/observe/server.hpp"
 
@@ -118,6 +119,8 @@ model::Result<std::uint64_t> copy(const Context& context, const Request& request
   const Workplace workplace = workplace_of(context);
   const auto earlier = workplace.read_undo_list();
   if (!earlier) return std::unexpected(earlier.error());
+  // The old data may have to go first.
+  std::ignore = own_places(context);
   if (action == decide::CloneAction::stop_and_copy)
     return stop_and_copy(context, request, workplace, *earlier);
   if (auto done = context.server.keep_down(context.deadline); !done)

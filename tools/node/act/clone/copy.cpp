@@ -10,6 +10,7 @@
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/slots.hpp"
 #include "node/act/replication/standby_files.hpp"
+#include "node/act/storage/own_places.hpp"
 
 namespace pgmahout::act::clone {
 
@@ -108,6 +109,8 @@ model::Result<std::uint64_t> claim_and_copy(const Context& context, const Reques
   if (!tablespaces) return std::unexpected(tablespaces.error());
   auto map = find_room(*tablespaces, workplace.data());
   if (!map) return std::unexpected(map.error());
+  const auto wal = free_wal_place(context);
+  if (!wal) return std::unexpected(wal.error());
   for (const auto& [from, to] : *map) undo_list.tablespaces.push_back(to);
   const bool is_paced = request.spares_link && total_bytes(*tablespaces) >= kLargeCopy;
   const auto max_rate = is_paced ? rate_beside_commits(context, request.primary) : request.max_rate;
@@ -116,7 +119,8 @@ model::Result<std::uint64_t> claim_and_copy(const Context& context, const Reques
   const BaseBackup backup{.primary = request.primary,
                           .directory = workplace.copy(),
                           .max_rate = max_rate,
-                          .tablespaces = std::move(*map)};
+                          .tablespaces = std::move(*map),
+                          .wal = *wal};
   return fill_and_swap(context, backup, workplace, request);
 }
 

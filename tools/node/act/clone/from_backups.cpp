@@ -81,6 +81,7 @@ model::Result<std::uint64_t> copy_from_backups(const Context& context, const Bas
   };
   auto done = backups.restore(cluster,
                               {.directory = copy.directory,
+                               .wal_link = copy.wal,
                                .tablespaces_of_standby = original->tablespaces,
                                .backup = backup.label,
                                .on_progress = report},

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "model/parse.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::clone {
@@ -35,14 +36,18 @@ std::uint64_t to_number(const std::optional<std::string>& text) {
 
 model::Result<std::vector<Tablespace>> ask_tablespaces(const Context& context,
                                                        const ports::SqlTarget& primary) {
-  const auto rows = ports::query(context.sql, primary,
-                                 {"SELECT pg_tablespace_location(oid), sum(pg_tablespace_size(oid))"
-                                  "  FROM pg_tablespace GROUP BY 1 ORDER BY 1"},
-                                 context.deadline);
+  const auto rows = ports::query(
+      context.sql, primary,
+      {"SELECT pg_tablespace_location(oid), sum(pg_tablespace_size(oid)), min(oid::bigint)"
+       "  FROM pg_tablespace GROUP BY 1 ORDER BY 1"},
+      context.deadline);
   if (!rows) return std::unexpected(rows.error());
   std::vector<Tablespace> tablespaces;
+  auto own = own_places(context).tablespaces;
   for (const auto& row : rows->rows)
-    tablespaces.push_back({.location = row.at(0).value_or(""), .bytes = to_number(row.at(1))});
+    tablespaces.push_back({.location = row.at(0).value_or(""),
+                           .bytes = to_number(row.at(1)),
+                           .own_location = own[row.at(2).value_or("")]});
   return tablespaces;
 }
 
@@ -63,7 +68,8 @@ model::Result<TablespaceMap> map_tablespaces(const std::vector<Tablespace>& tabl
   TablespaceMap map;
   for (const auto& tablespace : tablespaces) {
     if (tablespace.location.empty()) continue;
-    auto place = free_location(tablespace.location);
+    auto place = free_location(tablespace.own_location.empty() ? tablespace.location
+                                                               : tablespace.own_location);
     if (!place) return std::unexpected(place.error());
     map[tablespace.location] = std::move(*place);
   }

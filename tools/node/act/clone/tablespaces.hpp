@@ -14,8 +14,9 @@ using TablespaceMap = std::map<std::string, std::string>;
 
 /// A tablespace of the primary.
 struct Tablespace {
-  std::string location;     ///< empty: within the data directory
-  std::uint64_t bytes = 0;  ///< its size
+  std::string location;      ///< empty: within the data directory
+  std::uint64_t bytes = 0;   ///< its size
+  std::string own_location;  ///< where this node has had it; empty: nowhere
 };
 
 /// The primary's tablespaces. Those inside the data directory are summed up in the first entry.

@@ -5,6 +5,7 @@
 
 #include "model/json.hpp"
 #include "node/act/clone/tablespaces.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "node/observe/stray_files.hpp"
 #include "ports/files.hpp"
 #include "ports/process.hpp"
@@ -82,6 +83,7 @@ model::Result<void> Workplace::remove_cluster(const std::string& directory) cons
   for (const auto& location : used_locations(directory))
     if (!std::ranges::contains(in_use, location))
       if (auto done = clear_location(location, major_); !done) return done;
+  if (auto done = remove_linked_wal(directory, data_); !done) return done;
   auto removed = ports::remove_tree(directory);
   if (removed || observe::stray_files(directory).empty()) return removed;
   // Only root can remove the rest, which must not stand in the way of this copy or the next.

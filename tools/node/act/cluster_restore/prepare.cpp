@@ -15,6 +15,8 @@
 #include "node/act/login_keeper.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/replication/standby_files.hpp"
+#include "node/act/storage/own_places.hpp"
+#include "node/observe/data_directory.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act::cluster_restore {
@@ -124,11 +126,24 @@ model::Result<std::string> replay(const Context& context, const RestoreSource& s
   return last_commit;
 }
 
-// Empty if pg_wal is a plain directory.
-std::string wal_link_in(const std::filesystem::path& data) {
-  std::error_code failure;
-  const auto link = std::filesystem::read_symlink(data / "pg_wal", failure);
-  return failure ? "" : (data / link).lexically_normal().string();
+// pgBackRest refuses a directory that has files, and no data. The fence record keeps the server
+// down without standby.signal.
+model::Result<void> remove_leftovers(const Context& context, const clone::Workplace& workplace) {
+  const auto seen = observe::inspect_directory(context.shell, workplace.data(),
+                                               context.layout.postgresql_bin, context.deadline);
+  if (!seen || seen->content != observe::DirectoryContent::empty)
+    return context.server.set_standby_signal(false);
+  for (const auto name : observe::kEntriesOfData)
+    if (auto done = ports::remove_tree(std::filesystem::path(workplace.data()) / name); !done)
+      return done;
+  return {};
+}
+
+model::Result<std::string> place_of_restored_wal(const Context& context) {
+  const std::string& data = context.cluster.postgresql.data_directory;
+  std::error_code unknown;
+  if (exists(std::filesystem::symlink_status(data + "/pg_wal", unknown))) return wal_link_in(data);
+  return free_wal_place(context);
 }
 
 model::Result<std::string> replace_data(const Context& context, ports::Backups& backups,
@@ -137,9 +152,9 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
   order.on_step("copying the data back, where they differ");
   // pgBackRest refuses to restore beside the lock that a power loss leaves.
   auto done = PrivateServer(context, home(context), data).clear();
-  // On a node without data, the fence leaves only this file, and pgBackRest refuses to restore next
-  // to it. The fence record keeps the server down.
-  if (done) done = context.server.set_standby_signal(false);
+  if (done) done = remove_leftovers(context, clone::workplace_of(context));
+  const auto wal = place_of_restored_wal(context);
+  if (done) done = model::without_value(wal);
   // This node's server is down, so the restore can use every CPU.
   const int processes = std::max(context.cluster.backup.processes,
                                  static_cast<int>(std::thread::hardware_concurrency()));
@@ -148,7 +163,8 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
                          {.directory = data,
                           .in_place = true,
                           .processes = processes,
-                          .wal_link = wal_link_in(data),
+                          .wal_link = *wal,
+                          .own_tablespaces = own_places(context).tablespaces,
                           .on_progress = order.on_progress});
   if (!done) return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");
@@ -212,10 +228,11 @@ model::Result<std::string> prepare(const Context& context, ports::Backups& backu
 
 model::Result<void> give_up(const Context& context, const model::Node& primary) {
   if (prepared(context)) {
-    const std::string data = clone::workplace_of(context).data();
-    PrivateServer server(context, home(context), data);
+    const auto workplace = clone::workplace_of(context);
+    PrivateServer server(context, home(context), workplace.data());
     if (auto done = server.stop(ports::StopMode::immediate, context.deadline); !done) return done;
-    if (auto done = ports::remove_tree(data); !done) return done;
+    std::ignore = own_places(context);
+    if (auto done = workplace.discard(); !done) return done;
   }
   if (auto done = unfence(context); !done) return done;
   const auto copied = clone::run(context, {.primary = primary,

@@ -5,6 +5,7 @@
 #include "model/entrance.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/entrance/pooler_hold.hpp"
+#include "node/act/entrance/stranded_clients.hpp"
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/records/alone_record.hpp"
 #include "node/act/troubles.hpp"
@@ -18,6 +19,7 @@ using decide::EntranceStep;
 using decide::Hold;
 
 constexpr ports::Duration kDoorInterval{200};
+constexpr ports::Duration kStrandedInterval{500};
 constexpr ports::Duration kKeeperInterval{50};
 constexpr ports::Duration kDoorSilence{600};
 constexpr ports::Duration kHolderProbeTimeout{300};
@@ -193,6 +195,9 @@ void keep_entrance(const Context& context, ports::Echo& echo,
       [&] { poll_until_stopped(own, context.deadline, kDoorInterval); }};
   if (cluster.pooler.wanted)
     tasks.emplace_back([&] { poll_until_stopped(lease, context.deadline, kKeeperInterval); });
+  StrandedClients stranded(context, doors);
+  if (!cluster.vip.empty())
+    tasks.emplace_back([&] { poll_until_stopped(stranded, context.deadline, kStrandedInterval); });
   if (model::guards_move_entrance(cluster)) {
     tasks.emplace_back([&] { poll_until_stopped(keeper, context.deadline, kKeeperInterval); });
     for (const auto* node : peers(context))

@@ -4,6 +4,7 @@
 
 #include "node/act/ask_nodes.hpp"
 #include "node/act/poll_until_stopped.hpp"
+#include "node/act/sorting/sorting_watch.hpp"
 #include "node/act/troubles.hpp"
 #include "node/decide/offer.hpp"
 #include "node/observe/sql_values.hpp"
@@ -67,8 +68,8 @@ void FreshnessWatch::poll() {
   if (const auto done = measure(); !done) context_.log.debug("{}", to_string(done.error()));
   const ports::Duration age{lag_.age(uptime().count()).value_or(0)};
   const auto limit = kOldestFreshRows * context_.cluster.slowness;
-  const bool is_fresh = lag_.has_reached_one() && age < limit &&
-                        trouble_since(context_, model::kSortingTrouble).empty();
+  const bool is_fresh =
+      lag_.has_reached_one() && age < limit && is_known_to_sort_right(context_, postmaster);
   const auto now = context_.deadline.clock().now();
   last_observation_.set_fresh(postmaster, is_fresh ? now + limit - age : now);
   stale_since_ = is_fresh ? std::nullopt : std::optional(stale_since_.value_or(uptime()));

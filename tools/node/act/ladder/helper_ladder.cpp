@@ -3,8 +3,8 @@
 #include "node/act/ask_nodes.hpp"
 #include "node/act/entrance/own_door.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/ladder/left_alone.hpp"
 #include "node/act/lease.hpp"
-#include "node/act/pause.hpp"
 #include "node/act/pooler/console.hpp"
 
 namespace pgmahout::act {
@@ -75,7 +75,7 @@ void HelperLadder::poll() {
   const auto step = decide_now(round.ports);
   for (auto& [of, rung] : rungs_) rung.note_outcome(of != step, now());
   if (std::exchange(last_step_, step) == step && step != HelperStep::nothing &&
-      !is_paused(context_))
+      !is_left_alone(context_))
     take(step, round);
 }
 

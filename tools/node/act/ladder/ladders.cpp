@@ -6,7 +6,6 @@
 #include "node/act/ladder/standby_ladder.hpp"
 #include "node/act/ladder/waiting_logins.hpp"
 #include "node/act/poll_until_stopped.hpp"
-#include "node/act/sorting/sorting_watch.hpp"
 
 namespace pgmahout::act {
 
@@ -14,7 +13,6 @@ namespace {
 
 constexpr ports::Duration kLadderInterval{1000};
 constexpr ports::Duration kDamageInterval{5000};
-constexpr ports::Duration kSortingInterval{2000};
 
 }  // namespace
 
@@ -26,7 +24,6 @@ void climb_ladders(const Context& context) {
   StandbyLadder standby(context, watch);
   DamageWatch damage(context);
   WaitingLogins logins(context);
-  SortingWatch sorting(context);
   const auto& deadline = context.deadline;
   std::vector<std::function<void()>> tasks{
       [&] { watch.run(); }, [&] { poll_until_stopped(helpers, deadline, kLadderInterval); }};
@@ -34,8 +31,7 @@ void climb_ladders(const Context& context) {
     tasks.insert(tasks.end(), {[&] { poll_until_stopped(primary, deadline, kLadderInterval); },
                                [&] { poll_until_stopped(standby, deadline, kLadderInterval); },
                                [&] { poll_until_stopped(logins, deadline, kLadderInterval); },
-                               [&] { poll_until_stopped(damage, deadline, kDamageInterval); },
-                               [&] { poll_until_stopped(sorting, deadline, kSortingInterval); }});
+                               [&] { poll_until_stopped(damage, deadline, kDamageInterval); }});
   context.runner.run(tasks);
 }
 

@@ -6,6 +6,7 @@
 #include "node/act/pooler/console.hpp"
 #include "node/act/records/port_notes.hpp"
 #include "node/act/troubles.hpp"
+#include "node/ports/local/tcp_connections.hpp"
 #include "settings/derived.hpp"
 
 namespace pgmahout::act {
@@ -33,6 +34,9 @@ constexpr std::uint64_t kNoRoomBytes = 256U << 10U;
 // - A statement that waits for a catalog holds up nearly all others of its database.
 constexpr const char* kClientsObstacle = R"(
   SELECT coalesce(
+    (SELECT 'transaction ids are used up, to avoid a wraparound in the database ' || min(datname)
+       FROM pg_database WHERE current_setting('server_version_num')::int >= 140000
+        AND age(datfrozenxid) >= 2147483647 - 3000000),
     (SELECT CASE WHEN lower(setting) IN ('on', 'true', 'yes', '1')
                  THEN 'default_transaction_read_only is on' END
        FROM pg_file_settings WHERE lower(name) = 'default_transaction_read_only'
@@ -165,17 +169,27 @@ void PortWatch::excuse_what_serves() {
           each->failing_since = now();
   // A pooler hides why the server has turned our role away.
   for (Port* port : {&pooler_, &pgpool_})
-    if (writes_.state.probe == Probe::untested && port->state.probe == Probe::fails)
-      port->state.probe = Probe::untested;
+    if ((writes_.state.probe == Probe::untested || writes_.state.probe == Probe::declined) &&
+        port->state.probe == Probe::fails)
+      port->state.probe = writes_.state.probe;
   if (pooler_.state.probe != Probe::silent)
     pooler_transactions_.reset();
   else if (pooler_serves_others() || writes_.used_spare)
     pooler_.state.probe = Probe::untested;
-  // A Pgpool-II without a free session has a finding of its own.
-  if (pgpool_.state.is_failing() && pgpool_.state.probe != Probe::waits &&
-      context_.pgpool.free_sessions().value_or(1 << 20) <=
+  if (!pgpool_.state.is_failing() || pgpool_.state.probe == Probe::waits ||
+      context_.pgpool.free_sessions().value_or(1 << 20) >
           settings::reserved_sessions(context_.cluster))
+    return;
+  // A Pgpool-II that is full of clients has a finding of its own. One whose processes wait for a
+  // host that is gone needs a restart.
+  const auto clients = std::ranges::count(ports::local::tcp_connections(), pgpool_.number,
+                                          &ports::local::TcpConnection::own_port);
+  if (2 * clients >= settings::pool_size(context_.cluster, context_.self))
     pgpool_.state = {};
+  else
+    pgpool_.state = {.probe = Probe::fails,
+                     .reason = "all its sessions are in use, and most have no client",
+                     .passes_elsewhere = pgpool_.state.passes_elsewhere};
 }
 
 // The probe needs no table and no database of the clients. So it passes where they may fail.

@@ -5,13 +5,15 @@
 #include "node/act/entrance/doors.hpp"
 #include "node/act/expiring_notes.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/ladder/left_alone.hpp"
 #include "node/act/lease.hpp"
 #include "node/act/manager.hpp"
-#include "node/act/pause.hpp"
 #include "node/act/restart.hpp"
 #include "node/act/troubles.hpp"
 #include "node/observe/lost_wal.hpp"
+#include "node/observe/open_work.hpp"
 #include "node/observe/server.hpp"
+#include "node/observe/unlogged.hpp"
 #include "node/ports/http.hpp"
 
 namespace pgmahout::act {
@@ -40,10 +42,11 @@ void PrimaryLadder::poll() {
       .others = context_.cluster.confirmers_beside(context_.self.id)};
   const bool is_in_question = decide::is_primary_in_question(question.ports);
   rung_.note_outcome(!is_in_question, begun);
+  if (!is_in_question) leave_damage_behind(question, begun);
   // The probes know nothing of a server that has started or been promoted since they began to fail.
   const bool is_primary = is_in_question && runs_as_primary();
   const auto age = primary_.poll(is_primary ? context_.server.postmaster() : std::nullopt, begun);
-  if (!is_primary || is_paused(context_)) {
+  if (!is_primary || is_left_alone(context_)) {
     wal_.restart();
     open_candidate_.restart();
     return standbys_.restart();
@@ -61,6 +64,42 @@ void PrimaryLadder::poll() {
   if (alone) return;
   if (question.ports.server.failing_ms >= kLongestWaitForLeaseMs) return take(decision);
   context_.log.info("{}, but {}", decision.reason, alone.error().what);
+}
+
+// After a loss of WAL it is the standbys whose data are wrong.
+void PrimaryLadder::leave_damage_behind(decide::PrimaryQuestion question, ports::TimePoint begun) {
+  constexpr ports::Duration kDamageLookInterval{60000};
+  const auto damage = read_trouble(context_, model::kPagesTrouble).what;
+  const bool is_damaged = !damage.empty() && !damage.contains("WAL") && !damage.contains("pg_wal");
+  damage_.note_outcome(!is_damaged, begun);
+  if (damaged_.poll(is_damaged, begun) < kDamageLookInterval) return;
+  damaged_.restart();
+  if (!damage_.is_due(begun) || is_left_alone(context_) || !runs_as_primary()) return;
+  ask_standbys(question);
+  if (!question.has_open_candidate || question.ready < question.others || !costs_nothing()) return;
+  const auto successor =
+      ask_server(context_, *context_.cluster.find(successor_), kLadderPollTimeout);
+  if (!successor || !successor->is_sound()) return;
+  std::ignore = with_lease(context_, "replaces the damaged primary", begun, [&] {
+    context_.log.error("the primary must switch over: {}", damage);
+    Journal(context_, "ladder").note({{"primary", "switch over"}, {"reason", damage}});
+    if (const auto done = switch_over(false); !done)
+      context_.log.error("it could not switch over: {}", to_string(done.error()));
+    damage_.note_try(now());
+  });
+}
+
+// Clients can still write, so whatever a switchover would cost is a person's to give up.
+bool PrimaryLadder::costs_nothing() const {
+  constexpr ports::Duration kCostsTimeout{20000};
+  const Context bounded = within(context_, kCostsTimeout);
+  const auto own = local_superuser(bounded);
+  const auto is_none = [](const auto& lines) { return lines && lines->empty(); };
+  const auto slots = ask_own_server(
+      bounded, {.text = "SELECT FROM pg_replication_slots WHERE slot_type = 'logical'"});
+  return slots && slots->rows.empty() &&
+         is_none(observe::ask_open_work(bounded.sql, own, bounded.deadline)) &&
+         is_none(observe::ask_unlogged(bounded.sql, own, bounded.deadline));
 }
 
 // By its files, because it may admit no login.
@@ -123,14 +162,14 @@ void PrimaryLadder::take(const decide::PrimaryDecision& decision) {
   context_.log.error("the primary must {}: {}", name, decision.reason);
   const Journal journal(context_, "ladder");
   journal.note({{"primary", name}, {"reason", decision.reason}});
-  const auto done = decision.step == PrimaryStep::switch_over ? switch_over()
+  const auto done = decision.step == PrimaryStep::switch_over ? switch_over(true)
                     : decision.step == PrimaryStep::step_down ? step_down()
                                                               : restart_unasked(context_);
   if (!done) context_.log.error("it could not {}: {}", name, to_string(done.error()));
   rung_.note_try(now());
 }
 
-model::Result<void> PrimaryLadder::switch_over() const {
+model::Result<void> PrimaryLadder::switch_over(bool end_transactions) const {
   const Context bounded = within(context_, kLadderSwitchoverTimeout);
   const auto view = context_.manager.leadership(bounded);
   if (!view) return std::unexpected(view.error());
@@ -140,7 +179,7 @@ model::Result<void> PrimaryLadder::switch_over() const {
                                          {"from", context_.self.name},
                                          {"to", successor_},
                                          {"asked_by", "pgmahout-heal on " + context_.self.name},
-                                         {"end_transactions", true}}));
+                                         {"end_transactions", end_transactions}}));
 }
 
 // A clean shutdown is tried first, because it spares the rewind and proves that nothing is lost.

@@ -6,7 +6,8 @@
 
 namespace pgmahout::act {
 
-/// Gives the primary's role away, or restarts it, when no client can commit there.
+/// Gives the primary's role away, or restarts it, when no client can commit there. A damaged
+/// primary gives its role away too.
 ///
 /// It promotes nobody. A primary that steps down stops as if it had crashed, and the failover
 /// replaces it with its usual proof. Without a proof it starts again through the gate.
@@ -18,13 +19,15 @@ class PrimaryLadder {
   void poll();
 
  private:
+  void leave_damage_behind(decide::PrimaryQuestion question, ports::TimePoint begun);
+  [[nodiscard]] bool costs_nothing() const;
   [[nodiscard]] bool runs_as_primary() const;
   void ask_standbys(decide::PrimaryQuestion& question);
   [[nodiscard]] bool lacks_what_it_confirmed(const model::NodeState& standby,
                                              const decide::PrimaryQuestion& question) const;
   [[nodiscard]] bool is_ready_by_its_guard(const model::Node& node) const;
   void take(const decide::PrimaryDecision& decision);
-  [[nodiscard]] model::Result<void> switch_over() const;
+  [[nodiscard]] model::Result<void> switch_over(bool end_transactions) const;
   [[nodiscard]] model::Result<void> step_down() const;
   [[nodiscard]] ports::TimePoint now() const { return context_.deadline.clock().now(); }
 
@@ -35,6 +38,8 @@ class PrimaryLadder {
   Standstill<std::string> standbys_;
   Stopwatch open_candidate_;  ///< since a standby has been there to which ports would lead
   Standstill<std::optional<int>> primary_;  ///< its postmaster, while it is in question
+  Stopwatch damaged_;
+  Rung damage_{std::chrono::minutes{10}, std::chrono::hours{1}};
   Rung rung_{std::chrono::minutes{1}, std::chrono::minutes{10}};
 };
 

@@ -4,13 +4,15 @@
 
 #include "decide/failover_decision.hpp"
 #include "decide/present_primary.hpp"
+#include "model/stack.hpp"
 #include "model/wal_file.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/clone/clone.hpp"
+#include "node/act/expiring_notes.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
+#include "node/act/ladder/left_alone.hpp"
 #include "node/act/lease.hpp"
-#include "node/act/pause.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/rejoin/rejoin.hpp"
 #include "node/act/restart.hpp"
@@ -68,7 +70,7 @@ void StandbyLadder::poll() {
   if (now() < next_poll_) return;
   const auto begun = now();
   const auto record = context_.store.read(model::kFenceRecord);
-  if (!record || *record || is_paused(context_)) {
+  if (!record || *record || is_left_alone(context_)) {
     if (record && *record) lift_useless_fence(**record);
     // A rejoin that tries the same start again and again fences the node for a moment each time.
     if (excused_.poll(true, begun) >= kWellStandbyInterval) progress_.restart();
@@ -83,6 +85,8 @@ void StandbyLadder::poll() {
   const auto seen = poll_servers(context_, kOwnAnswerTimeout);
   const auto* primary =
       decide::present_primary(seen, context_.cluster.replication, context_.self.id);
+  if (answer == OwnAnswer::silent && !seen.has_writer() && keeps_primary_waiting())
+    return make_way_for_primary();
   // Only a new copy would end the delay.
   const bool may_copy = context_.cluster.rejoin == model::Rejoin::clone &&
                         !(answer == OwnAnswer::damaged && context_.self.is_delayed());
@@ -105,6 +109,39 @@ void StandbyLadder::poll() {
   else
     question.has_source = primary != nullptr;
   take(decide::decide_standby(question), question, begun);
+}
+
+// A standby holds the primary's lock on a shared catalog until that primary has started again. The
+// primary's gate waits for an answer, which a stopped standby can give from its files.
+bool StandbyLadder::keeps_primary_waiting() const {
+  if (model::traits_of(context_.cluster).runs_server || !restarts_.is_due(now()) ||
+      trouble_since(context_, model::kLockedTrouble).empty())
+    return false;
+  return std::ranges::any_of(peers_with_server(context_), [&](const model::Node* node) {
+    const auto stopped = ask_stopped_server(context_, *node, 2 * kOwnAnswerTimeout);
+    return stopped && stopped->has_data;
+  });
+}
+
+// The guard starts the server when the note has lapsed, should this process end.
+void StandbyLadder::make_way_for_primary() {
+  constexpr ports::Duration kLongestWayMade{90000};
+  constexpr ports::Duration kPrimarysStartPoll{500};
+  const std::string reason = "its logins wait for a lock that only the primary's start can end";
+  context_.log.warn("{}: it stops until then", reason);
+  Journal(context_, "ladder").note({{"standby", "stop"}, {"reason", reason}});
+  const Context down = within(context_, kLongestWayMade);
+  auto done = note_until_deadline(down, model::kMakesWayNote);
+  if (done)
+    done =
+        context_.server.stop(ports::StopMode::immediate, down.deadline.within(kOwnAnswerTimeout));
+  if (done)
+    std::ignore = ports::wait_until([&] { return poll_servers(down).has_writer(); }, down.deadline,
+                                    kPrimarysStartPoll);
+  drop_note(context_, model::kMakesWayNote);
+  if (done) done = start_server(uninterrupted(context_, kStuckFenceTimeout));
+  if (!done) context_.log.error("{}", to_string(done.error()));
+  restarts_.note_try(now());
 }
 
 // An open session goes on working when no new one gets in, so a new login is made when the probes

@@ -27,6 +27,8 @@ class StandbyLadder {
   [[nodiscard]] bool is_beyond_restart(const model::NodeState& primary) const;
   void add_source(const model::Observation& seen, const model::NodeState& primary,
                   decide::StandbyQuestion& question) const;
+  [[nodiscard]] bool keeps_primary_waiting() const;
+  void make_way_for_primary();
   void note_well();
   void take(decide::StandbyStep step, const decide::StandbyQuestion& question,
             ports::TimePoint looked);

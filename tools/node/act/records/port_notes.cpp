@@ -22,6 +22,18 @@ struct NamedPort {
   std::string unit;
 };
 
+// The usual advice speaks of restarts and failovers, which help against none of these.
+std::string advice_against_limit(const PortOutcome& port) {
+  if (port.probe != Probe::declined || port.reason.contains("disk is full")) return "";
+  if (port.reason.contains("wraparound"))
+    return "no restart or failover helps: end the oldest transaction, drop unused slots, and let "
+           "VACUUM finish in that database";
+  if (port.reason.contains("max_client_conn"))
+    return "no restart helps: the connected clients are served. Make the applications close "
+           "connections to PgBouncer";
+  return "no restart or failover helps: remove that cause";
+}
+
 // The innermost port comes first, and its reason explains the others.
 template <typename Test>
 void note_ports_where(const Context& context, const char* topic, const std::string& lead,
@@ -32,12 +44,13 @@ void note_ports_where(const Context& context, const char* topic, const std::stri
   if (numbers.empty()) return end_trouble(context, topic);
   const auto& first =
       *std::ranges::find_if(ports, [&](const NamedPort& port) { return test(port.state); });
-  const bool is_its_own =
-      !first.unit.empty() && (first.state.passes_elsewhere || first.state.probe == Probe::absent);
-  note_trouble(context, topic,
-               {.what = lead + (numbers.size() == 1 ? " at port " : " at the ports ") +
-                        decide::listed(numbers) + ": " + first.state.reason,
-                .hint = is_its_own ? "systemctl restart " + first.unit : ""});
+  const bool is_its_own = !first.unit.empty() && first.state.probe != Probe::declined &&
+                          (first.state.passes_elsewhere || first.state.probe == Probe::absent);
+  note_trouble(
+      context, topic,
+      {.what = lead + (numbers.size() == 1 ? " at port " : " at the ports ") +
+               decide::listed(numbers) + ": " + first.state.reason,
+       .hint = is_its_own ? "systemctl restart " + first.unit : advice_against_limit(first.state)});
 }
 
 void note_verdict(const Context& context, const decide::DoorVerdict& verdict) {
@@ -68,7 +81,8 @@ void note_ports(const Context& context, const model::PortOutcomes& ports) {
                             port.failing_ms >= kUntestedShownAfterMs;
                    });
   if (ports.server.is_closed() && ports.server.probe != Probe::absent)
-    note_trouble(context, model::kServerTrouble, {.what = ports.server.reason});
+    note_trouble(context, model::kServerTrouble,
+                 {.what = ports.server.reason, .hint = advice_against_limit(ports.server)});
   else
     end_trouble(context, model::kServerTrouble);
   note_ports_where(

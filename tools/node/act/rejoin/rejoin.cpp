@@ -7,6 +7,7 @@
 #include "model/stack.hpp"
 #include "node/act/clone/clone.hpp"
 #include "node/act/clone/workplace.hpp"
+#include "node/act/configuration/start_trial.hpp"
 #include "node/act/fence.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/long_work.hpp"
@@ -108,6 +109,7 @@ class Run {
   [[nodiscard]] model::Result<void> start_node(const RejoinState& observed);
   [[nodiscard]] model::Result<void> trim_node(const RejoinState& observed);
   [[nodiscard]] model::Result<void> rewind_node(const RejoinState& observed);
+  [[nodiscard]] model::Result<void> check_copy_helps(const decide::RejoinFacts& facts) const;
   [[nodiscard]] model::Result<void> clone_node(const decide::RejoinFacts& facts);
   [[nodiscard]] model::Result<void> write_files() const;
   [[nodiscard]] model::Result<void> release_and_start() const;
@@ -338,6 +340,19 @@ model::Result<void> Run::rewind_node(const RejoinState& observed) {
   return start_node(observed);
 }
 
+// These reasons for a copy rest on a server that has not worked, which may have any cause.
+model::Result<void> Run::check_copy_helps(const decide::RejoinFacts& facts) const {
+  if (!facts.control || !(facts.is_stuck || rewind_failed_ || failed_after_restore_)) return {};
+  auto tried = unless_refused(try_start_on_empty_data(steady_));
+  if (tried) return tried;
+  tried.error().what =
+      "it is not copied, because PostgreSQL does not start here on new data "
+      "either: " +
+      tried.error().what;
+  tried.error().hint = "remove that cause on " + context_.self.name;
+  return tried;
+}
+
 model::Result<void> Run::clone_node(const decide::RejoinFacts& facts) {
   const std::string copies = context_.server.note(kCopiesNote);
   if (copies.size() >= kMostCopies && !request_.by_hand)
@@ -349,6 +364,11 @@ model::Result<void> Run::clone_node(const decide::RejoinFacts& facts) {
                 "then: pgmahout rejoin " +
                 context_.self.name});
   const bool keeps_old = decide::may_hold_only_copy(facts);
+  if (auto helps = check_copy_helps(facts); !helps) {
+    if (facts.is_stuck && !keeps_old && release())
+      std::ignore = context_.server.start(steady_.deadline.within(kStopTimeout));
+    return helps;
+  }
   const clone::Request wanted{.primary = request_.primary,
                               .replace = true,
                               .keeps_old = keeps_old,

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "model/upgrade.hpp"
 #include "node/act/clone/base_backup.hpp"
 #include "node/act/long_work.hpp"
 #include "node/act/rejoin/missing_wal.hpp"
@@ -71,6 +72,16 @@ model::Result<void> recover(const Context& context) {
   return std::unexpected(done.error());
 }
 
+std::string filter_of(const Context& context) {
+  return context.layout.libexec + "/rewind_filter.so";
+}
+
+bool has_filter(const Context& context) {
+  std::error_code missing;
+  return context.cluster.has_rewind_filter && std::filesystem::exists(filter_of(context), missing);
+}
+
+// The tablespaces and the WAL's directory may also hold another version's files, or a copy.
 ports::Command rewind_command(const Context& context, const model::Node& primary,
                               const std::string& files) {
   auto command =
@@ -78,10 +89,13 @@ ports::Command rewind_command(const Context& context, const model::Node& primary
                            "--target-pgdata=" + context.cluster.postgresql.data_directory,
                            "--source-server=" + superuser_conninfo(context, primary),
                            "--no-ensure-shutdown", "--progress"});
-  const std::string filter = context.layout.libexec + "/rewind_filter.so";
-  if (std::error_code missing;
-      context.cluster.has_rewind_filter && std::filesystem::exists(filter, missing))
-    command.environment.insert({{"LD_PRELOAD", filter}, {"PGMAHOUT_REWIND_FILES", files}});
+  const std::string own = fmt::format("PG_{}_", context.cluster.postgresql.version.major_number);
+  if (has_filter(context))
+    command.environment.insert(
+        {{"LD_PRELOAD", filter_of(context)},
+         {"PGMAHOUT_REWIND_VERSION", own},
+         {"PGMAHOUT_REWIND_FILES",
+          fmt::format("({}) AND file !~ '(^|/)(pgmahout-|(?!{})PG_[0-9])'", files, own)}});
   return command;
 }
 
@@ -179,6 +193,10 @@ model::Error nothing_to_rewind(const RejoinState& observed) {
 
 model::Result<void> rewind(const Context& context, const model::Node& primary,
                            const RejoinState& observed, const Lost& lost) {
+  if (!has_filter(context) && context.store.read(model::kUpgradeRecord).value_or(std::nullopt))
+    return std::unexpected(
+        model::Error{.what = "without its filter pg_rewind would remove the other version's files",
+                     .hint = "the node must be cloned again"});
   if (auto done = await_checkpoint(context, primary); !done) return done;
   if (!observed.facts.control->consistent)
     if (auto done = recover(context); !done) return done;

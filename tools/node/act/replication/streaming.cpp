@@ -141,17 +141,4 @@ model::Result<void> start_standby_of(const Context& context, const model::Node& 
   return started;
 }
 
-model::Result<void> await_replay_here(const Context& context) {
-  const Context watched = watching(within(context, kNoProgress), observe::ServerWork::recovery);
-  const auto is_over = [&] {
-    if (!context.server.postmaster()) return true;
-    const auto state = observe::ask_server(context.sql, local_superuser(context),
-                                           context.deadline.within(kPositionTimeout));
-    return state && (!state->in_recovery || state->receiving || state->has_backlog);
-  };
-  if (ports::wait_until(is_over, watched.deadline, ports::Duration{200})) return {};
-  return std::unexpected(
-      model::Error{.what = "its replay stands still", .node = context.self.name});
-}
-
 }  // namespace pgmahout::act

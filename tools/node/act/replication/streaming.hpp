@@ -18,7 +18,4 @@ namespace pgmahout::act {
                                                        const model::Node& standby,
                                                        const model::Node& primary);
 
-/// Waits until the local server has left recovery or streams, or its replay stands still.
-[[nodiscard]] model::Result<void> await_replay_here(const Context& context);
-
 }  // namespace pgmahout::act

@@ -200,11 +200,15 @@ std::string last_damaged_page(const Context& context) {
   return observe::after_last(server_log(context), "ERROR:  invalid page in ");
 }
 
-void note_failed_rejoin(const Context& context, model::Error error) {
+model::Error with_last_fatal(const Context& context, model::Error error) {
   if (const auto fatal = error.kind == model::ErrorKind::refused ? "" : last_fatal(context);
-      !fatal.empty())
+      !fatal.empty() && !error.what.contains("its PostgreSQL did not start"))
     error.what += "; PostgreSQL's log ends with " + fatal;
-  note_trouble(context, model::kRejoinTrouble, error);
+  return error;
+}
+
+void note_failed_rejoin(const Context& context, model::Error error) {
+  note_trouble(context, model::kRejoinTrouble, with_last_fatal(context, std::move(error)));
 }
 
 }  // namespace pgmahout::act

@@ -28,4 +28,7 @@ namespace pgmahout::act {
 /// Tells `status` why this node is no standby yet.
 void note_failed_rejoin(const Context& context, model::Error error);
 
+/// Adds PostgreSQL's own reason to the error of a start.
+[[nodiscard]] model::Error with_last_fatal(const Context& context, model::Error error);
+
 }  // namespace pgmahout::act

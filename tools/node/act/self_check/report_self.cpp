@@ -11,6 +11,7 @@
 #include "model/json.hpp"
 #include "model/repositories.hpp"
 #include "model/server_certificate.hpp"
+#include "model/upgrade.hpp"
 #include "node/act/backup/note.hpp"
 #include "node/act/clone/clone.hpp"
 #include "node/act/cluster_restore/prepare.hpp"
@@ -22,9 +23,11 @@
 #include "node/act/pause.hpp"
 #include "node/act/records/alone_record.hpp"
 #include "node/act/records/replay_speed.hpp"
+#include "node/act/replication/physical_slots.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
 #include "node/act/self_check/reachability.hpp"
 #include "node/act/sites/site_watch.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "node/act/troubles.hpp"
 #include "node/act/upgrade/following.hpp"
 #include "node/act/witness_state.hpp"
@@ -52,6 +55,7 @@ model::Result<model::ServerReport> report_server(const Context& context) {
   if (!report) return report;
   report->state =
       *observe::node_state(context.cluster, context.self, std::move(report->state)).server;
+  mark_usable_copies(context, report->slots);
   return report;
 }
 
@@ -101,7 +105,13 @@ std::vector<model::Trouble> troubles_of(const Context& context, const model::Nod
     troubles.push_back({.topic = model::kAloneTrouble, .what = alone->node, .since = alone->since});
   if (is_survivor(context))
     troubles.push_back({.topic = model::kSurvivorTrouble, .what = context.self.name});
-  if (const auto kept = clone::workplace_of(context).kept_directories(); !kept.empty())
+  auto kept = clone::workplace_of(context).kept_directories();
+  if (report.postmaster && !context.store.read(model::kUpgradeRecord).value_or(std::nullopt))
+    kept.append_range(other_wal(context));
+  if (report.postmaster && is_wal_elsewhere(context))
+    troubles.push_back(
+        {.topic = model::kWalPlaceTrouble, .what = context.cluster.postgresql.wal_directory});
+  if (!kept.empty())
     troubles.push_back({.topic = model::kKeptTrouble, .what = decide::listed(kept)});
   if (auto reason = observe::reason_to_reboot(context.server.postmaster()); !reason.empty())
     troubles.push_back({.topic = model::kRebootTrouble, .what = std::move(reason)});

@@ -5,6 +5,7 @@
 #include "node/act/poll_until_stopped.hpp"
 #include "node/act/sites/follower.hpp"
 #include "node/act/sites/site_record.hpp"
+#include "node/act/sorting/sorting_watch.hpp"
 
 namespace pgmahout::act::sites {
 
@@ -28,7 +29,12 @@ model::Result<void> heal_in_present_role(const Context& context, const Healing& 
   const auto work = [&] {
     if (follows) {
       Follower follower(part, watch);
-      poll_until_stopped(follower, part.deadline, kSiteRolePoll);
+      SortingWatch sorting(part);
+      part.runner.run({[&] { poll_until_stopped(follower, part.deadline, kSiteRolePoll); },
+                       [&] {
+                         if (part.self.has_server())
+                           poll_until_stopped(sorting, part.deadline, kSiteWatchInterval);
+                       }});
     } else {
       ended = as_leader(part);
     }

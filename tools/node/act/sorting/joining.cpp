@@ -15,7 +15,7 @@ namespace pgmahout::act {
 
 namespace {
 
-constexpr ports::Duration kPrimarysCollationsTimeout{10000};
+constexpr ports::Duration kPrimarysCollationsTimeout{120000};
 
 // Any user can name a locale. A server in single-user mode reads backslashes and line ends before
 // it reads quotes, so quoting would not keep those from ending the statement.
@@ -67,12 +67,19 @@ class EmptyServer {
 model::Result<void> check_sorts_like(const Context& context, const model::Node& primary) {
   const auto theirs = observe::ask_collations(context.sql, superuser_at(context, primary),
                                               context.deadline.within(kPrimarysCollationsTimeout));
-  if (!theirs) context.log.warn("the collations were not compared: {}", to_string(theirs.error()));
+  if (!theirs)
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what =
+            "it cannot compare its collations with " + primary.name + ": " + theirs.error().what,
+        .node = context.self.name,
+        .hint = "remove that cause; or add --allow-other-sorting, or -e allow_other_sorting=true "
+                "for a playbook"});
   EmptyServer server(context);
   std::set<std::string> differences;
-  for (const auto& collation : theirs.value_or(observe::Collations{})) {
-    if (!is_plain_locale(collation.locale)) {
-      context.log.warn("{} was not compared: its locale has no usual name", collation.object);
+  for (const auto& collation : *theirs) {
+    if (collation.provider == "icu" && !is_plain_locale(collation.locale)) {
+      differences.insert(collation.object + " has a locale that cannot be compared");
       continue;
     }
     const auto own =
@@ -80,7 +87,7 @@ model::Result<void> check_sorts_like(const Context& context, const model::Node& 
     if (!own) return std::unexpected(own.error());
     if (*own != collation.actual && *own != collation.recorded)
       differences.insert(fmt::format("{} is {} here and {} on {}", collation.title(), *own,
-                                     collation.actual, primary.name));
+                                     observe::version_in_words(collation.actual), primary.name));
   }
   if (differences.empty()) return {};
   return std::unexpected(

@@ -5,8 +5,7 @@
 namespace pgmahout::act {
 
 /// For a node without a server: refuses if its C library or ICU has another version of a collation
-/// than the primary's databases use. A primary that cannot be asked is no refusal: the node's
-/// SortingWatch looks again.
+/// than the primary's databases use. It also refuses if the primary cannot be asked.
 [[nodiscard]] model::Result<void> check_sorts_like(const Context& context,
                                                    const model::Node& primary);
 

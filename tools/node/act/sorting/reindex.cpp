@@ -99,13 +99,19 @@ struct DatabaseReindex {
     return {};
   }
 
+  // ALTER ... REFRESH VERSION refuses where none was recorded.
   [[nodiscard]] model::Result<void> record_versions(const observe::Collations& changed) const {
-    for (const auto& collation : changed)
-      if (const auto done = run(
-              {.text = fmt::format("ALTER {} REFRESH {}VERSION", collation.object,
-                                   collation.object.starts_with("DATABASE") ? "COLLATION " : "")});
-          !done)
-        return std::unexpected(done.error());
+    for (const auto& collation : changed) {
+      const std::string name = collation.object.substr(collation.object.find(' ') + 1);
+      const auto done =
+          collation.object.starts_with("DATABASE")
+              ? run({"UPDATE pg_database SET datcollversion = $1 WHERE datname = "
+                     "current_database()",
+                     {collation.actual}})
+              : run({"UPDATE pg_collation SET collversion = $1 WHERE oid = $2::regcollation",
+                     {collation.actual, name}});
+      if (!done) return std::unexpected(done.error());
+    }
     return {};
   }
 };

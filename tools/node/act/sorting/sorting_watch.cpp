@@ -7,7 +7,6 @@
 #include "decide/status/evidence.hpp"
 #include "model/json.hpp"
 #include "node/act/troubles.hpp"
-#include "node/observe/server.hpp"
 
 namespace pgmahout::act {
 
@@ -16,9 +15,12 @@ namespace {
 constexpr const char* kPrimarysVersionsRecord = "collations.json";
 constexpr ports::Duration kSortingStateTimeout{2000};
 constexpr ports::Duration kCollationsTimeout{60000};
-constexpr ports::Duration kCollationsRetryDelay{30000};
-// A look opens a session in each database. Only a new index with a new collation waits this long.
-constexpr std::chrono::minutes kCollationsInterval{10};
+constexpr ports::Duration kCollationsRetryDelay{5000};
+constexpr ports::Duration kCollationsInterval{30000};
+// A look opens sessions in each database, and gets this share of the time.
+constexpr int kRestForEachComparison = 200;
+// Names the postmaster. It has loaded its libraries for good.
+constexpr const char* kComparedNote = ".pgmahout-compared";
 
 // It changes with each start, with the server's role and its sender, and with any database's row.
 constexpr const char* kSortingState = R"(
@@ -45,18 +47,30 @@ void SortingWatch::poll() {
                                   context_.deadline.within(kSortingStateTimeout));
   if (!state || state->rows.empty() || (state->rows.front() == judged_ && now < next_look_)) return;
   judged_ = state->rows.front();
-  next_look_ = now + kCollationsRetryDelay;
-  const auto own = observe::ask_collations(context_.sql, local_superuser(context_),
-                                           context_.deadline.within(kCollationsTimeout));
-  auto done = model::without_value(own);
-  if (own && judged_.at(0) == "f")
+  const std::string postmaster = std::to_string(context_.server.postmaster().value_or(0));
+  const auto done = compare(within(context_, kCollationsTimeout));
+  const auto took = context_.deadline.clock().since(now);
+  next_look_ =
+      now + took +
+      (done ? std::max(kCollationsInterval, took * kRestForEachComparison) : kCollationsRetryDelay);
+  if (done) std::ignore = context_.server.leave_note(kComparedNote, postmaster);
+  const bool has_failed_before = std::exchange(has_failed_, !done);
+  if (context_.server.note(kComparedNote) == postmaster)
+    end_trouble(context_, model::kUncomparedTrouble);
+  else if (!done && has_failed_before)
+    note_trouble(context_, model::kUncomparedTrouble, {.what = done.error().what});
+}
+
+model::Result<void> SortingWatch::compare(const Context& bounded) const {
+  const auto own = observe::ask_collations(bounded.sql, local_superuser(bounded), bounded.deadline);
+  if (!own) return std::unexpected(own.error());
+  if (judged_.at(0) == "f")
     judge_primary(*own);
-  else if (own)
-    done = judge_standby(*own, judged_.at(1).value_or(""));
-  if (done)
-    next_look_ = now + kCollationsInterval;
   else
-    context_.log.debug("collations: {}", to_string(done.error()));
+    judge_standby(*own, judged_.at(1).value_or(""));
+  const auto lacks = observe::ask_lacks(bounded.sql, local_superuser(bounded), bounded.deadline);
+  if (lacks) note_sorting(context_, model::kLacksTrouble, {lacks->begin(), lacks->end()});
+  return model::without_value(lacks);
 }
 
 void SortingWatch::judge_primary(const observe::Collations& own) const {
@@ -64,7 +78,8 @@ void SortingWatch::judge_primary(const observe::Collations& own) const {
   for (const auto& collation : own) {
     if (collation.has_changed())
       differences.insert(fmt::format("{} was {} and is {} now", collation.title(),
-                                     collation.recorded, collation.actual));
+                                     observe::version_in_words(collation.recorded),
+                                     collation.actual));
   }
   if (!own.empty())
     std::ignore = context_.store.write(kPrimarysVersionsRecord, model::to_line(versions_of(own)));
@@ -72,31 +87,38 @@ void SortingWatch::judge_primary(const observe::Collations& own) const {
   note_sorting(context_, model::kIndexesTrouble, differences);
 }
 
-// A standby that sorts as the indexes were built is right, even if the primary has changed.
-model::Result<void> SortingWatch::judge_standby(const observe::Collations& own,
-                                                const std::string& sender) const {
+// A standby that sorts as the indexes were built is right, even if the primary has changed. Any
+// other must show that the primary has changed alike.
+void SortingWatch::judge_standby(const observe::Collations& own, const std::string& sender) const {
   end_trouble(context_, model::kIndexesTrouble);
-  const auto compare = [&](const nlohmann::json& versions) {
+  auto versions =
+      model::parse_json(context_.store.read(kPrimarysVersionsRecord).value_or("").value_or(""));
+  const auto note_differences = [&] {
     std::set<std::string> differences;
-    for (const auto& collation : own) {
-      const auto theirs =
-          model::field<std::string>(versions, collation.title().c_str(), collation.actual);
-      if (collation.actual != theirs && collation.actual != collation.recorded)
+    for (const auto& collation : own)
+      if (const auto theirs =
+              model::field<std::string>(versions, collation.title().c_str(), collation.recorded);
+          collation.has_changed() && collation.actual != theirs)
         differences.insert(fmt::format("{} is {} here and {} on the primary", collation.title(),
-                                       collation.actual, theirs));
-    }
+                                       collation.actual, observe::version_in_words(theirs)));
     note_sorting(context_, model::kSortingTrouble, differences);
   };
-  compare(
-      model::parse_json(context_.store.read(kPrimarysVersionsRecord).value_or("").value_or("")));
-  const auto* primary = context_.cluster.find(observe::name_at(context_.cluster, sender));
-  if (own.empty() || primary == nullptr) return {};
-  const auto theirs = observe::ask_collations(context_.sql, superuser_at(context_, *primary),
-                                              context_.deadline.within(kCollationsTimeout));
-  if (!theirs) return std::unexpected(theirs.error());
-  const auto versions = versions_of(*theirs);
-  compare(versions);
-  return context_.store.write(kPrimarysVersionsRecord, model::to_line(versions));
+  // The primary may be slow to answer, and a failover must know by then.
+  if (versions.is_object() || sender.empty()) note_differences();
+  if (!sender.empty() && std::ranges::any_of(own, &observe::Collation::has_changed))
+    if (const auto theirs = observe::ask_collations(
+            context_.sql, superuser_at(context_, {.name = sender, .address = sender}),
+            context_.deadline.within(kCollationsTimeout))) {
+      versions = versions_of(*theirs);
+      std::ignore = context_.store.write(kPrimarysVersionsRecord, model::to_line(versions));
+    }
+  note_differences();
+}
+
+bool is_known_to_sort_right(const Context& context, int postmaster) {
+  return context.server.note(kComparedNote) == std::to_string(postmaster) &&
+         trouble_since(context, model::kSortingTrouble).empty() &&
+         !read_trouble(context, model::kLacksTrouble).what.contains("the locale ");
 }
 
 }  // namespace pgmahout::act

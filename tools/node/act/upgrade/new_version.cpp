@@ -8,6 +8,7 @@
 #include "node/act/replication/checkpoint.hpp"
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/standby_files.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "node/act/upgrade/aftercare.hpp"
 #include "node/act/upgrade/catalogs.hpp"
 #include "node/act/upgrade/linking.hpp"
@@ -91,12 +92,14 @@ model::Result<std::string> copy_primary(const Context& serving, const Context& o
   auto done = in_each_database(serving, [&](const std::string&, ports::SqlSession& session) {
     return make_slot(serving, session);
   });
+  ports::Command copy{.argv = {serving.layout.postgresql_bin + "/pg_basebackup", "--pgdata=" + data,
+                               "--dbname=" + conninfo_for_copy(serving), "--wal-method=stream",
+                               "--checkpoint=fast", "--no-sync", "--no-password"},
+                      .is_long = true};
+  const auto wal = free_wal_place(serving);
+  if (wal && !wal->empty()) copy.argv.push_back("--waldir=" + *wal);
   if (done)
-    done = model::without_value(run_program(
-        serving, {.argv = {serving.layout.postgresql_bin + "/pg_basebackup", "--pgdata=" + data,
-                           "--dbname=" + conninfo_for_copy(serving), "--wal-method=stream",
-                           "--checkpoint=fast", "--no-sync", "--no-password"},
-                  .is_long = true}));
+    done = wal ? model::without_value(run_program(serving, copy)) : model::without_value(wal);
   if (done) done = check_slots_last(serving);
   if (!done) return std::unexpected(done.error());
   const auto session = open_session(serving);

@@ -1,5 +1,7 @@
 #include "node/act/upgrade/node_steps.hpp"
 
+#include <fmt/format.h>
+
 #include <array>
 #include <filesystem>
 
@@ -21,6 +23,7 @@
 #include "node/act/pause.hpp"
 #include "node/act/records/arm_primary.hpp"
 #include "node/act/replication/streaming.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "node/act/upgrade/linking.hpp"
 #include "node/act/upgrade/mirror.hpp"
 #include "node/act/upgrade/old_copy.hpp"
@@ -69,6 +72,8 @@ Done clear(const Step& step) {
   if (major_of(step.base) != step.record.from || step.record.is_switched())
     return std::unexpected(
         model::Error{.what = "the new version serves", .node = step.base.self.name});
+  // The new version's data take their places from the record that this writes.
+  std::ignore = own_places(step.base);
   const bool keeps_copy = step.record.links && step.old_copy().is_intact();
   auto done = keeps_copy ? Done{} : stop_beside(step.other());
   if (done) done = remove_version(step.other(), OtherFiles::go);
@@ -101,21 +106,36 @@ Done copy_old(const Step& step) { return step.old_copy().make(); }
 Done seal(const Step& step) { return step.old_copy().seal(step.record.checkpoint); }
 Done tidy(const Step& step) { return step.old_copy().tidy(); }
 
+bool has_its_data(const Context& version) {
+  namespace fs = std::filesystem;
+  const std::string& data = version.cluster.postgresql.data_directory;
+  const std::string own = fmt::format("PG_{}_", major_of(version));
+  const auto has_files = [&](const std::string& location) {
+    std::error_code missing;
+    return std::ranges::any_of(fs::directory_iterator(location, missing), [&](const auto& entry) {
+      return entry.path().filename().string().starts_with(own);
+    });
+  };
+  return version.server.control_data(version.deadline) && version.server.lacking_files().empty() &&
+         std::ranges::all_of(clone::used_locations(data), has_files);
+}
+
 // Otherwise the shutdowns do the checkpoints' work while clients wait.
 Done ready(const Step& step) {
   const Context serving = step.serving();
   auto done = check_settings(step.other(), own_settings(serving));
-  if (done && (step.record.online || step.record.is_switched()) &&
-      !step.other().server.control_data(serving.deadline))
-    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
-                                        .what = "the other version's data are gone",
-                                        .node = serving.self.name,
-                                        .hint = "end the upgrade with finish or cancel"});
+  if (done && (step.record.online || step.record.is_switched()) && !has_its_data(step.other()))
+    return std::unexpected(
+        model::Error{.kind = model::ErrorKind::refused,
+                     .what = "the other version's data, WAL or tablespaces are gone",
+                     .node = serving.self.name,
+                     .hint = "end the upgrade with finish or cancel"});
   for (const Context& server : {serving, step.other()})
     if (done && server.server.postmaster())
       if (const auto made = ask_column(server, {.text = "CHECKPOINT"}); !made)
         server.log.warn("{}", to_string(made.error()));
-  if (done && step.record.links && !step.record.is_switched()) done = step.old_copy().catch_up();
+  if (done && step.record.links && !step.record.is_switched())
+    done = step.old_copy().reach(step.primary());
   if (done) done = serving.manager.set_paused(serving, true);
   return done ? model::without_value(pause(serving, model::kByUpgrade, kSwitchReason)) : done;
 }

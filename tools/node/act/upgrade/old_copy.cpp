@@ -10,6 +10,7 @@
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/slots.hpp"
 #include "node/act/replication/standby_files.hpp"
+#include "node/act/storage/own_places.hpp"
 #include "node/act/upgrade/mirror.hpp"
 #include "node/act/upgrade/server_beside.hpp"
 #include "ports/files.hpp"
@@ -61,8 +62,10 @@ Done OldCopy::make() const {
 
 // Its own settings come last, and mark the copy as whole.
 Done OldCopy::copy_data() const {
+  const auto wal = free_wal_place(serving_);
+  if (!wal) return std::unexpected(wal.error());
   clone::BaseBackup backup{
-      .primary = serving_.self, .directory = directory(), .slot = kOldCopySlot};
+      .primary = serving_.self, .directory = directory(), .slot = kOldCopySlot, .wal = *wal};
   for (const auto& location : clone::used_locations(serving_.cluster.postgresql.data_directory))
     backup.tablespaces[location] = location + "/" + kPlaceOfCopy;
   auto done = act::make_slot(serving_, local_superuser(serving_), kOldCopySlot);
@@ -113,6 +116,28 @@ Done OldCopy::catch_up() const {
       "replayed >= $1::pg_lsn AND (SELECT status FROM pg_stat_wal_receiver) = 'streaming'",
       now->at(0));
   return done ? model::without_value(ask_column(copy_, {.text = "CHECKPOINT"})) : done;
+}
+
+// A delayed standby that has restarted receives nothing for the length of its delay, and passes on
+// only what it has replayed. Clients would wait for that.
+Done OldCopy::reach(const model::Node& primary) const {
+  const auto end = ports::query(serving_.sql, superuser_at(serving_, primary),
+                                {.text = "SELECT pg_current_wal_flush_lsn()"}, serving_.deadline);
+  const auto receives = ask_column(
+      serving_,
+      {.text = "SELECT NOT pg_is_in_recovery() OR EXISTS (SELECT FROM pg_stat_wal_receiver"
+               " WHERE status = 'streaming')"});
+  if (!end || !receives) return end ? model::without_value(receives) : model::without_value(end);
+  if (receives->at(0) != "t")
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what = "it receives no WAL yet, so its copy would not get the primary's last checkpoint",
+        .node = serving_.self.name,
+        .hint = "run the command again when pgmahout status shows it as streaming"});
+  // The last page may end within a record.
+  const auto done =
+      await_replay("$1::pg_lsn - replayed <= 65536", end->rows.at(0).at(0).value_or(""));
+  return done ? catch_up() : done;
 }
 
 Done OldCopy::seal(const std::string& checkpoint) const {

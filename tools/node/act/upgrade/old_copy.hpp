@@ -22,6 +22,9 @@ class OldCopy {
   /// Waits until it has replayed what the node has now, and has written that to its disk.
   [[nodiscard]] Done catch_up() const;
 
+  /// The same, when it has also come as far as the primary is now.
+  [[nodiscard]] Done reach(const model::Node& primary) const;
+
   /// Stops it for good, when it has replayed the primary's last checkpoint, which begins there.
   [[nodiscard]] Done seal(const std::string& checkpoint) const;
 

@@ -6,6 +6,7 @@
 #include <sstream>
 #include <thread>
 
+#include "node/act/storage/own_places.hpp"
 #include "node/act/upgrade/aftercare.hpp"
 #include "node/act/upgrade/each_database.hpp"
 #include "node/act/upgrade/server_beside.hpp"
@@ -133,6 +134,9 @@ Done make_empty_cluster(const Conversion& conversion) {
                                  "--auth=reject", "--username=" + conversion.beginnings.superuser}};
   const auto& more = conversion.beginnings.initdb_options;
   initdb.argv.append_range(more);
+  const auto wal = conversion.transfer == Transfer::check ? std::string() : free_wal_place(next);
+  if (!wal) return std::unexpected(wal.error());
+  if (!wal->empty()) initdb.argv.push_back("--waldir=" + *wal);
   return model::without_value(run_program(next, initdb));
 }
 

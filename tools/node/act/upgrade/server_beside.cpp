@@ -11,6 +11,8 @@
 #include "node/act/clone/tablespaces.hpp"
 #include "node/act/replication/conninfo.hpp"
 #include "node/act/replication/standby_files.hpp"
+#include "node/act/storage/own_places.hpp"
+#include "node/observe/data_directory.hpp"
 #include "ports/files.hpp"
 #include "render/pg_hba.hpp"
 #include "render/subject.hpp"
@@ -23,21 +25,9 @@ namespace {
 constexpr const char* kStartScript = "/start";
 constexpr const char* kAutoConf = "postgresql.auto.conf";
 
-// The entries that PostgreSQL, Patroni and pgmahout make in a data directory. Logs are the user's.
-constexpr const char* kEntriesOfData =
-    "PG_VERSION backup_label backup_label.old backup_manifest base current_logfiles global"
-    " patroni.conf.backup patroni.dynamic.json pg_commit_ts pg_dynshmem pg_hba.conf"
-    " pg_hba.conf.backup pg_ident.conf pg_ident.conf.backup pg_logical pg_multixact pg_notify"
-    " pg_replslot pg_serial pg_snapshots pg_stat pg_stat_tmp pg_subtrans pg_tblspc pg_twophase"
-    " pg_wal pg_xact pgmahout_suspect_relations pgpool_remote_start pgsql_tmp.pgmahout "
-    "postgresql.auto.conf postgresql.conf"
-    " postmaster.opts postmaster.pid recovery.signal recovery_1st_stage standby.signal"
-    " tablespace_map tablespace_map.old";
-
 // The directory stays if anything else is in it.
 Done remove_entries_of_data(const std::filesystem::path& directory) {
-  std::istringstream names(kEntriesOfData);
-  for (std::string name; names >> name;)
+  for (const auto name : observe::kEntriesOfData)
     if (auto done = ports::remove_tree(directory / name); !done) return done;
   std::error_code not_empty;
   if (!std::filesystem::is_symlink(directory, not_empty))
@@ -259,6 +249,7 @@ Done remove_data(const Context& context, const std::string& directory, int major
   if (done) done = ports::remove_tree(directory + "/global/pg_control");
   for (const auto& location : clone::used_locations(directory))
     if (done) done = clone::clear_location(location, major);
+  if (done) done = remove_linked_wal(directory);
   if (!done) return done;
   allow_removal_of_tablespaces(directory);
   return others == OtherFiles::stay ? remove_entries_of_data(directory)

@@ -3,6 +3,7 @@
 #include "node/act/backup/aside.hpp"
 #include "node/act/backup/other_version.hpp"
 #include "node/act/backup/repository.hpp"
+#include "node/act/backup/table_beside.hpp"
 #include "node/act/backup/test_restore.hpp"
 #include "node/agent/operations/named_nodes.hpp"
 #include "node/agent/operations/operations.hpp"
@@ -36,6 +37,26 @@ std::vector<std::string> dump_argv(const act::Context& context, const std::strin
   std::istringstream lines(tables);
   for (std::string table; std::getline(lines, table);) argv.push_back("--table=" + table);
   return argv;
+}
+
+using UseOfEarlierData = std::function<model::Result<void>(const act::Context&, const act::Aside&)>;
+
+// Returns the time of the last restored commit.
+model::Result<std::string> with_earlier_data(const act::AsideOrder& order, const Session& session,
+                                             const UseOfEarlierData& use) {
+  const auto alone = act::take_scratch(session.context);
+  if (!alone) return std::unexpected(alone.error());
+  auto place = act::backups_of(session.context);
+  const auto version = act::VersionOfBackups::find(session.context, place, order.lost);
+  if (!version) return std::unexpected(version.error());
+  const auto context = version->context(session.context);
+  std::string last_commit;
+  const auto done = act::with_restored_data(context, place, order, [&](const act::Aside& aside) {
+    last_commit = aside.last_commit;
+    return use(context, aside);
+  });
+  if (!done) return std::unexpected(done.error());
+  return last_commit;
 }
 
 }  // namespace
@@ -77,26 +98,39 @@ model::Result<nlohmann::json> restore_dump(const Request& request, const Session
   if (!asked) return std::unexpected(asked.error());
   auto order = aside_order_in(*asked, session);
   if (!order) return std::unexpected(order.error());
-  const auto alone = act::take_scratch(session.context);
-  if (!alone) return std::unexpected(alone.error());
-  auto place = act::backups_of(session.context);
-  const auto version = act::VersionOfBackups::find(session.context, place, order->lost);
-  if (!version) return std::unexpected(version.error());
-  const auto context = version->context(session.context);
-  std::string last_commit;
-  const auto done = act::with_restored_data(context, place, *order, [&](const act::Aside& aside) {
-    last_commit = aside.last_commit;
-    order->on_step("dumping " + asked->database);
-    auto dump = act::client_of(context, aside, dump_argv(context, asked->database, asked->tables));
-    dump.environment["PGOPTIONS"] += search_path_option(context, aside, asked->database);
-    dump.is_long = true;
-    dump.on_output_line = [&](std::string_view line) {
-      session.progress({{"line", bytes_to_text(line)}});
-    };
-    return model::without_value(act::run_program(context, dump));
-  });
-  if (!done) return std::unexpected(done.error());
-  return to_wire(RestoredAnswer{last_commit});
+  const auto last_commit =
+      with_earlier_data(*order, session, [&](const act::Context& context, const act::Aside& aside) {
+        order->on_step("dumping " + asked->database);
+        auto dump =
+            act::client_of(context, aside, dump_argv(context, asked->database, asked->tables));
+        dump.environment["PGOPTIONS"] += search_path_option(context, aside, asked->database);
+        dump.is_long = true;
+        dump.on_output_line = [&](std::string_view line) {
+          session.progress({{"line", bytes_to_text(line)}});
+        };
+        return model::without_value(act::run_program(context, dump));
+      });
+  if (!last_commit) return std::unexpected(last_commit.error());
+  return to_wire(RestoredAnswer{*last_commit});
+}
+
+model::Result<nlohmann::json> restore_table(const Request& request, const Session& session) {
+  const auto asked = request.as<TableRequest>();
+  if (!asked) return std::unexpected(asked.error());
+  const auto order = aside_order_in(*asked, session);
+  if (!order) return std::unexpected(order.error());
+  const act::TableBeside table{session.context, order->primary, asked->database, asked->table,
+                               asked->name};
+  if (const auto free = table.check_name_is_free(); !free) return std::unexpected(free.error());
+  model::Result<std::string> made;
+  const auto last_commit =
+      with_earlier_data(*order, session, [&](const act::Context& context, const act::Aside& aside) {
+        order->on_step("copying " + asked->table + " to the primary");
+        made = table.copy_from(context, aside, search_path_option(context, aside, asked->database));
+        return model::without_value(made);
+      });
+  if (!last_commit) return std::unexpected(last_commit.error());
+  return to_wire(TableAnswer{.made = *made, .last_commit = *last_commit});
 }
 
 }  // namespace pgmahout::agent

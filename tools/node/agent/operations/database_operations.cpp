@@ -1,5 +1,6 @@
 #include "node/act/sorting/reindex.hpp"
 #include "node/agent/operations/operations.hpp"
+#include "node/observe/collations.hpp"
 #include "node/observe/queries.hpp"
 
 namespace pgmahout::agent {
@@ -8,6 +9,14 @@ model::Result<nlohmann::json> queries(const Request& /*request*/, const Session&
   const auto& context = session.context;
   return observe::ask_queries(context.sql, act::local_superuser(context), context.cluster,
                               context.deadline);
+}
+
+model::Result<nlohmann::json> lacks(const Request& /*request*/, const Session& session) {
+  const auto& context = session.context;
+  const auto found =
+      observe::ask_lacks(context.sql, act::local_superuser(context), context.deadline);
+  if (!found) return std::unexpected(found.error());
+  return nlohmann::json{{"lacks", *found}};
 }
 
 model::Result<nlohmann::json> reindex(const Request& request, const Session& session) {

@@ -281,4 +281,16 @@ namespace pgmahout::agent {
 [[nodiscard]] model::Result<nlohmann::json> move_step(const Request& request,
                                                       const Session& session);
 
+/// Tries the configuration of the next start, and names the long work that a stop would end.
+/// Answer: "obstacle" or "untried", and "work".
+[[nodiscard]] model::Result<nlohmann::json> foresee_restart(const Request& request,
+                                                            const Session& session);
+
+/// The locales and libraries that the data need, and this host lacks. Answer: "lacks".
+[[nodiscard]] model::Result<nlohmann::json> lacks(const Request& request, const Session& session);
+
+/// TableRequest; TableAnswer.
+[[nodiscard]] model::Result<nlohmann::json> restore_table(const Request& request,
+                                                          const Session& session);
+
 }  // namespace pgmahout::agent

@@ -80,7 +80,8 @@ std::vector<std::string> restore_options(const RestoreOrder& order) {
     options.emplace_back("--delta");
   else
     options.push_back("--tablespace-map-all=" + order.directory + "-tablespaces");
-  if (!order.wal_link.empty()) options.push_back("--link-map=pg_wal=" + order.wal_link);
+  for (const auto& [oid, location] : order.own_tablespaces)
+    options.push_back(fmt::format("--tablespace-map={}={}", oid, location));
   // From pgBackRest 2.56 on restores share a lock, and a test would keep out the one that matters.
   if (!order.in_place) options.push_back("--lock-path=" + order.directory + "-locks");
   append(options, target_options(order.target));
@@ -410,12 +411,20 @@ model::Result<void> PgBackRest::restore(const model::SystemIdentifier& cluster,
   Command copy{.argv = command(cluster), .to_end = kBackupExitGrace, .is_long = true};
   append(copy.argv, {"--pg1-path=" + order.directory, "--set=" + order.backup});
   append(copy.argv, restore_options(order));
+  if (!order.wal_link.empty()) copy.argv.push_back("--link-map=pg_wal=" + order.wal_link);
   if (order.processes > 0) copy.argv.push_back(fmt::format("--process-max={}", order.processes));
   copy.argv.emplace_back("restore");
   copy.on_output_line = [&, progress = BackupProgress{}](std::string_view line) mutable {
     if (add_file_in(line, progress)) order.on_progress(progress);
   };
-  return model::without_value(run(copy, deadline));
+  auto done = model::without_value(run(copy, deadline));
+  // pgBackRest says so before it changes anything.
+  auto fewer = order;
+  const auto is_newer = [&](const auto& own) {
+    return !done && done.error().what.contains("invalid tablespace '" + own.first + "'");
+  };
+  return std::erase_if(fewer.own_tablespaces, is_newer) > 0 ? restore(cluster, fewer, deadline)
+                                                            : done;
 }
 
 std::vector<std::string> PgBackRest::serving(const model::SystemIdentifier& cluster,

@@ -311,8 +311,10 @@ model::Lsn SystemdServer::wal_end(const model::WalPosition& from, std::uint64_t 
   return local::wal_end(fs::path(place_.data_directory) / "pg_wal", from, segment_bytes);
 }
 
-// Copies and backups leave out files with this prefix.
+// Copies and backups leave out files with this prefix. A restore refuses a directory that has
+// nothing but such a file.
 void SystemdServer::write_to_disks() {
+  if (access((place_.data_directory + "/PG_VERSION").c_str(), F_OK) != 0) return;
   std::set<dev_t> written;
   for (const std::string& directory : {place_.data_directory, place_.data_directory + "/pg_wal"}) {
     struct stat status{};

@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include <array>
-#include <charconv>
 #include <cinttypes>
 #include <csignal>
 #include <cstdint>
@@ -57,6 +56,7 @@ namespace {
 namespace names = pgmahout::model::commit_guard;
 using pgmahout::preload::kAboveAll;
 using pgmahout::preload::kOfReload;
+using pgmahout::preload::number_in;
 using pgmahout::preload::setting;
 
 enum Event : std::uint8_t {
@@ -82,14 +82,6 @@ timer_t patience{};
 bool has_timer = false;
 volatile std::sig_atomic_t is_committing = 0;
 volatile std::sig_atomic_t is_cancelled = 0;
-
-// strtol would bind to a newer C library than the oldest nodes have.
-template <typename Number = int>
-Number number_in(const char* text) {
-  Number number = 0;
-  std::from_chars(text, text + std::strlen(text), number);
-  return number;
-}
 
 int major_version() { return number_in(setting("server_version_num")) / 10000; }
 
@@ -267,7 +259,11 @@ void end_commit(std::uint64_t end) {
 
 void on_transaction(int event, void* /*argument*/) {
   if (!IsUnderPostmaster) return;
-  if (!is_set_up) set_up_process();
+  if (!is_set_up) {
+    set_up_process();
+    if (event == kPreCommit && MyProcPort != nullptr && !am_walsender)
+      pgmahout::preload::keep_last_connections();
+  }
   const bool has_written = event == kPreCommit && GetTopTransactionIdIfAny() != 0;
   if (has_written) pgmahout::preload::refuse_readers_writes();
   // Only a transaction that has written WAL waits.

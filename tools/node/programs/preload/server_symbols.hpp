@@ -1,5 +1,8 @@
 #pragma once
 
+#include <charconv>
+#include <cstring>
+
 // One build of the library serves every major version that pgmahout offers, so it declares the few
 // names of PostgreSQL that it uses. tests/commit_guard runs it in each of them.
 // NOLINTBEGIN(readability-identifier-naming,cppcoreguidelines-*)
@@ -28,6 +31,14 @@ inline const char* setting(const char* name) {
   return value == nullptr ? "" : value;
 }
 
+// strtol would bind to a newer C library than the oldest nodes have.
+template <typename Number = int>
+Number number_in(const char* text) {
+  Number number = 0;
+  std::from_chars(text, text + std::strlen(text), number);  // NOLINT(cppcoreguidelines-*)
+  return number;
+}
+
 /// Returns the hook that must be called in its place.
 inline UtilityHook take_utility_hook(UtilityHook ours) {
   const auto next = ProcessUtility_hook == nullptr ? standard_ProcessUtility : ProcessUtility_hook;
@@ -40,7 +51,8 @@ void raise_error(int sqlstate, const char* message, const char* hint);
 
 void clean_pooled_sessions();
 
-/// Once, at the end of the login.
+/// Each of these two once, at the end of the login.
+void keep_last_connections();
 void set_up_reader();
 /// Before the commit of a transaction that has written.
 void refuse_readers_writes();

@@ -1,0 +1,68 @@
+"""A node keeps its WAL and its tablespaces where they are."""
+
+import pytest
+from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
+from failoverlib.lab import play_site
+from failoverlib.operations import pgmahout
+from harmless import KIND, data_of, has_failed_over, roles, status_forgets, status_says
+from steps import changed, is_healthy
+
+pytestmark = pytest.mark.cluster(KIND)
+
+
+def places(cluster, host):
+    """Without our folder for the time in which old and new data exist side by side."""
+    data = data_of(cluster, host)
+    links = cluster.on(host, "sh", "-c", f"readlink -f {data}/pg_wal {data}/pg_tblspc/*").split()
+    return [link.partition("/pgmahout-")[0] for link in links]
+
+
+def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
+    primary, *standbys = roles(cluster)
+    cluster.everywhere(lambda host: cluster.on(host, "install", "-d", "-o", "postgres", "-m", "0700", "/srv/ts", "/srv/own"))
+    cluster.sql(primary, "CREATE TABLESPACE ts LOCATION '/srv/ts'")
+    cluster.sql(primary, "CREATE TABLE placed TABLESPACE ts AS SELECT 7 AS id")
+    for host in standbys:
+        assert wait_for(lambda: cluster.try_on(host, *AS_POSTGRES, "psql", "-Atc", "TABLE placed"), HANGS)
+        changed(cluster, "fence", host)
+        cluster.on(host, *AS_POSTGRES, "sh", "-ec", f"cd {data_of(cluster, host)}; mv pg_wal /srv/own/wal; ln -s /srv/own/wal pg_wal;"
+                   "mkdir -m 0700 /srv/own/ts; mv /srv/ts/* /srv/own/ts; ln -sfn /srv/own/ts pg_tblspc/*")
+        changed(cluster, "unfence", host)
+        is_healthy(cluster)
+    before = cluster.everywhere(lambda host: places(cluster, host))
+    assert places(cluster, standbys[0]) == ["/srv/own/wal", "/srv/own/ts"]
+
+    def is_as_before():
+        is_healthy(cluster)
+        assert cluster.everywhere(lambda host: places(cluster, host)) == before
+        assert cluster.everywhere(lambda host: cluster.sql(host, "TABLE placed")) == ["7"] * 3
+
+    changed(cluster, "clone", standbys[0], "--replace")
+    is_as_before()
+    assert pgmahout(cluster, "backup", "--full").code == 0
+    changed(cluster, "clone", standbys[1], "--replace", "--from-backups")
+    is_as_before()
+    changed(cluster, "switchover", "--to", standbys[0])
+    is_healthy(cluster)
+    cluster.forget_changes()
+    cluster.lab("kill", standbys[0])
+    has_failed_over(cluster, standbys[0])
+    cluster.lab("boot", standbys[0])
+    is_as_before()
+    assert pgmahout(cluster, "backup", "mark", "placed").code == 0
+    cluster.sql(cluster.primary(), "DROP TABLE placed")
+    changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])
+    is_as_before()
+    assert "old" not in pgmahout(cluster, "status").said.split()
+
+
+def test_one_setting_moves_the_wal_to_a_disk_of_its_own(cluster):
+    roles(cluster)
+    cluster.configure("pgmahout_postgresql_wal_directory: /srv/fast/wal\n")
+    play_site(cluster)
+    status_says(cluster, "its WAL is not in /srv/fast/wal yet")
+    changed(cluster, "restart")
+    status_forgets(cluster, "its WAL is not in")
+    is_healthy(cluster)
+    assert {places(cluster, host)[0] for host in cluster.names} == {"/srv/fast/wal"}
+    assert not any(cluster.try_on(host, "find", "/srv/own/wal", "-type", "f") for host in cluster.names)

@@ -1,0 +1,57 @@
+"""Deleted rows come back beside the present ones, and nothing else changes."""
+
+import pytest
+from failoverlib.cluster import HANGS, wait_for
+from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
+from harmless import KIND, at, flat, meanwhile, roles
+from steps import ask, changed, is_healthy
+
+pytestmark = pytest.mark.cluster(KIND)
+SHOP = r"""
+CREATE TYPE mood AS ENUM ('good', 'bad');
+CREATE TABLE "Orders" (id serial PRIMARY KEY, "it's" text, mood mood, price float8, twice int GENERATED ALWAYS AS (id * 2) STORED);
+INSERT INTO "Orders" ("it's", mood, price) VALUES (E'\\.\n', 'good', 0.1::float8 + 0.2), ('Ж', 'bad', NULL), (NULL, NULL, 1);
+ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO PUBLIC
+"""
+ROWS = 'TABLE "Orders" ORDER BY id'
+
+
+def test_deleted_rows_come_back(cluster):
+    roles(cluster)
+    assert ask(cluster, at(cluster), SHOP) == ""
+    before = ask(cluster, at(cluster), ROWS)
+    assert pgmahout(cluster, "backup", "mark", "whole").code == 0
+    ask(cluster, at(cluster), 'DELETE FROM "Orders" WHERE id < 3; INSERT INTO "Orders" DEFAULT VALUES')
+    present = ask(cluster, at(cluster), ROWS)
+    words = ("restore", "--database", "ledger", "--table", '"Orders"', "--to-name", "whole", "--as")
+    ended = pgmahout(cluster, *words, "as it was")
+    assert 'public."as it was" has 3 rows, and belongs to ledger' in ended.said and ended.code == 0, ended.said
+    assert ask(cluster, at(cluster), 'TABLE "as it was" ORDER BY id') == before
+    assert ask(cluster, at(cluster), ROWS) == present
+    assert ask(cluster, at(cluster), 'INSERT INTO "Orders" DEFAULT VALUES RETURNING id') == "5"
+    assert ask(cluster, at(cluster), """SELECT has_table_privilege('public', '"as it was"', 'SELECT')""") == "f"
+    ended = pgmahout(cluster, *words, "Orders")
+    assert ended.code == REFUSED and "has Orders already" in ended.said, ended.said
+
+
+def test_a_dump_stops_at_a_table_that_exists(cluster, here):
+    dump = here / "orders.sql"
+    assert pgmahout(cluster, "restore", "--database", "ledger", "--table", '"Orders"', "--to-name", "whole", "--out", dump).code == 0
+    assert "already exists" in ask_file(cluster, dump)
+    assert ask(cluster, at(cluster), 'INSERT INTO "Orders" DEFAULT VALUES RETURNING id') == "6"
+
+
+def ask_file(cluster, file):
+    return ask(cluster, at(cluster), rf"\i {file}")
+
+
+def test_the_only_advice_after_an_interrupted_restore_is_to_run_it_again(cluster):
+    primary, *_ = roles(cluster)
+    with meanwhile(cluster.argv("run", "--", PGMAHOUT, "restore", "--to-name", "whole", "--yes", "-i", cluster.inventory)) as restore:
+        assert wait_for(lambda: primary not in cluster.primaries(), HANGS, 0.05), restore.stdout.read()
+    ended = pgmahout(cluster, "status")
+    advice = [line.strip() for line in ended.said.splitlines() if line.lstrip().startswith(">")]
+    assert "restore again" in advice[0], ended.said
+    assert not [word for word in ("pgmahout failover", "pgmahout resume", "pgmahout unfence") if word in flat(ended)], ended.said
+    changed(cluster, "restore", "--to-name", "whole")
+    is_healthy(cluster)
