@@ -46,12 +46,16 @@ def ask_file(cluster, file):
 
 
 def test_the_only_advice_after_an_interrupted_restore_is_to_run_it_again(cluster):
-    primary, *_ = roles(cluster)
-    with meanwhile(cluster.argv("run", "--", PGMAHOUT, "restore", "--to-name", "whole", "--yes", "-i", cluster.inventory)) as restore:
-        assert wait_for(lambda: primary not in cluster.primaries(), HANGS, 0.05), restore.stdout.read()
+    primary, standby, _ = roles(cluster)
+    words = ("restore", "--to-name", "whole", "--on", standby)
+    with meanwhile(cluster.argv("run", "--", PGMAHOUT, *words, "--yes", "-i", cluster.inventory)):
+        cluster.on(primary, "sh", "-c", "until test -e /var/lib/pgmahout/fenced.json; do sleep 0.01; done", seconds=HANGS)
+        cluster.lab("kill", standby)
+    cluster.lab("boot", standby)
+    assert wait_for(lambda: "does not answer" not in pgmahout(cluster, "status").said, HANGS)
     ended = pgmahout(cluster, "status")
     advice = [line.strip() for line in ended.said.splitlines() if line.lstrip().startswith(">")]
     assert "restore again" in advice[0], ended.said
     assert not [word for word in ("pgmahout failover", "pgmahout resume", "pgmahout unfence") if word in flat(ended)], ended.said
-    changed(cluster, "restore", "--to-name", "whole")
+    changed(cluster, *words)
     is_healthy(cluster)

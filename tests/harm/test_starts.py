@@ -10,14 +10,14 @@ pytestmark = pytest.mark.cluster(KIND)
 
 
 def in_background(cluster, *words):
-    return meanwhile(cluster.argv("run", "--", PGMAHOUT, *words, "--yes", "-i", cluster.inventory))
+    return meanwhile(cluster.argv("run", "--", PGMAHOUT, *words, "-i", cluster.inventory))
 
 
 def test_apply_refuses_more_memory_than_the_hosts_have(cluster):
     roles(cluster)
     before = postmasters(cluster)
     cluster.configure("pgmahout_postgresql_settings: {shared_buffers: 900GB}\n")
-    ended = pgmahout(cluster, "apply", "--restart", "--yes", seconds=600)
+    ended = pgmahout(cluster, "apply", "--restart", seconds=600)
     cluster.configure()
     assert ended.code != 0 and "MB of shared memory" in flat(ended), ended.said
     assert postmasters(cluster) == before
@@ -54,7 +54,7 @@ def test_a_start_that_fails_after_its_trial_gets_the_last_good_files(cluster, of
 
 def test_the_pause_of_a_restart_ends_with_the_primarys_host(cluster):
     primary, *standbys = roles(cluster)
-    with in_background(cluster, "restart", primary, "--in-place") as restart:
+    with in_background(cluster, "restart", primary, "--in-place", "--yes") as restart:
         cluster.on(standbys[1], "sh", "-c", "until test -e /var/lib/pgmahout/paused.json; do sleep 0.01; done", seconds=90)
         cluster.lab("kill", primary)
         has_failed_over(cluster, primary)
@@ -81,6 +81,6 @@ def test_apply_stops_when_the_primary_is_lost(cluster):
     cluster.lab("boot", primary)
     assert wait_for(lambda: answers(cluster, primary, "SELECT 1"), HANGS)
     status_forgets(cluster, "fenced")
-    ended = pgmahout(cluster, "apply", "--restart", "--yes", seconds=900)
+    ended = pgmahout(cluster, "apply", "--restart", seconds=900)
     assert ended.code == 0, ended.said
     assert {cluster.sql(host, "SHOW shared_buffers") for host in cluster.names} == {"200MB"}

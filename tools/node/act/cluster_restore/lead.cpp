@@ -288,6 +288,12 @@ model::Result<void> lead(const Context& asked, const model::Node* from, const st
                          const OnStep& on_step) {
   const Context context = uninterrupted(asked, kWhole);
   const auto data = prepared(context);
+  if (!data && leads_already(context))
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::refused,
+        .what = "it is primary, and no restore is open here: an earlier run may have finished it",
+        .node = context.self.name,
+        .hint = "pgmahout history shows that"});
   if (!data || !data->ready || (!moment.empty() && data->moment != moment))
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "the data of that moment are not ready here",
