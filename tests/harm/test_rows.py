@@ -49,7 +49,7 @@ def test_the_only_advice_after_an_interrupted_restore_is_to_run_it_again(cluster
     primary, standby, _ = roles(cluster)
     words = ("restore", "--to-name", "whole", "--on", standby)
     with meanwhile(cluster.argv("run", "--", PGMAHOUT, *words, "--yes", "-i", cluster.inventory)):
-        cluster.on(primary, "sh", "-c", "until test -e /var/lib/pgmahout/fenced.json; do sleep 0.01; done", seconds=HANGS)
+        cluster.on(primary, "sh", "-c", "until test -e /var/lib/pgmahout/fence.json; do sleep 0.01; done", seconds=HANGS)
         cluster.lab("kill", standby)
     cluster.lab("boot", standby)
     assert wait_for(lambda: "does not answer" not in pgmahout(cluster, "status").said, HANGS)

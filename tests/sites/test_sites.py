@@ -70,6 +70,20 @@ def test_it_serves_reads_and_costs_the_source_nothing(cluster):
     assert once_allowed(south, "failover", "--yes").code == REFUSED
 
 
+def test_a_site_that_lacks_a_locale_does_not_take_over(cluster):
+    north.everywhere(lambda host: north.on(host, "localedef", "-i", "de_DE", "-f", "UTF-8", "de_DE.UTF-8"), north.servers)
+    north.sql(north.primary(), "CREATE DATABASE de TEMPLATE template0 LOCALE_PROVIDER libc LOCALE 'de_DE.UTF-8'")
+    lacking = "the locale de_DE.UTF-8 of the database de"
+    assert wait_for(lambda: lacking in " ".join(pgmahout(south, "status").said.split()), HANGS, 2)
+    refused = run(*switchover_words(north, south))
+    assert refused.returncode == REFUSED and lacking in " ".join(refused.stdout.split()), refused.stdout
+    link(cluster, loss="100")
+    assert wait_for(lambda: lacking in " ".join(pgmahout(south, "site", "promote", "--allow-data-loss", "--dry-run").said.split()), HANGS, 2)
+    link(cluster)
+    north.sql(north.primary(), "DROP DATABASE de WITH (FORCE)")
+    assert wait_for(lambda: pgmahout(south, "status").code == 0, HANGS, 2)
+
+
 def test_a_second_run_changes_nothing_at_the_follower(cluster):
     site.second_run_changes_nothing(south)
     follows(south, north)
