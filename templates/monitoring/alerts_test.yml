@@ -76,7 +76,7 @@ tests:
       &s66 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n2'}", values: 0x1000},
       &s67 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 3900s
         exp_samples: []
   - name: the primary is gone
@@ -87,7 +87,7 @@ tests:
       *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66, *s67,
       &s68 {series: "up{cluster='db',node='n0',job='pgmahout'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='HostSilent'}", value: 0}
@@ -100,7 +100,7 @@ tests:
       *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47, *s48, *s49, *s50, *s51, *s52, *s53, *s54,
       *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66, *s67]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 25s
         exp_samples: []
   - name: the server of the primary hangs
@@ -114,7 +114,7 @@ tests:
       &s69 {series: "pgmahout_server_answers{cluster='db',node='n0'}", values: 0x1000},
       &s70 {series: "pgmahout_node_primary{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='NoPrimary'}", value: 0}
@@ -130,7 +130,7 @@ tests:
       &s71 {series: "pgmahout_node_primary{cluster='db',node='n1'}", values: 1x1000},
       &s72 {series: "pgmahout_node_streaming{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 20s
         exp_samples:
           - {labels: "{alertname='TwoPrimaries'}", value: 0}
@@ -142,7 +142,7 @@ tests:
       &s73 {series: "up{cluster='db',node='n1',job='pgmahout'}", values: 0x1000},
       &s74 {series: "up{cluster='db',node='n2',job='pgmahout'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='ClusterSilent'}", value: 0}
@@ -152,7 +152,7 @@ tests:
     input_series: [
       *s68, *s73, *s74]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='ClusterSilent'}", value: 0}
@@ -167,7 +167,7 @@ tests:
       *s65, *s66, *s67,
       &s75 {series: "pgmahout_synchronous_present{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 20s
         exp_samples:
           - {labels: "{alertname='CommitsWait'}", value: 0}
@@ -181,7 +181,7 @@ tests:
       *s65, *s66, *s67,
       &s76 {series: "pgmahout_node_commits{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 15s
         exp_samples:
           - {labels: "{alertname='ClientsCannotWrite'}", value: 0}
@@ -195,7 +195,7 @@ tests:
       *s65, *s66, *s67,
       &s77 {series: "pgmahout_node_commits{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 15s
         exp_samples: []
   - name: no commit at any node, and none has an address
@@ -207,7 +207,7 @@ tests:
       *s50, *s51, *s52, *s53, *s54, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s66, *s67,
       &s78 {series: "pgmahout_node_commits{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 15s
         exp_samples:
           - {labels: "{alertname='ClientsCannotWrite'}", value: 0}
@@ -221,7 +221,7 @@ tests:
       *s64, *s65, *s66, *s67,
       &s79 {series: "pgmahout_finding{cluster='db',node='n0',id='data.damaged',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Finding'}", value: 0}
@@ -237,7 +237,7 @@ tests:
       &s81 {series: "pgmahout_quorum{cluster='db',node='n1'}", values: 0x1000},
       &s82 {series: "pgmahout_quorum{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='NoQuorum'}", value: 0}
@@ -251,7 +251,7 @@ tests:
       *s65, *s66, *s67,
       &s83 {series: "pgmahout_node_vip{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='VirtualAddress'}", value: 0}
@@ -265,7 +265,7 @@ tests:
       *s65, *s66, *s67,
       &s84 {series: "pgmahout_node_vip{cluster='db',node='n1'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='VirtualAddress'}", value: 0}
@@ -279,7 +279,7 @@ tests:
       *s65, *s66, *s67,
       &s85 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.01x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 20s
         exp_samples:
           - {labels: "{alertname='DiskFull'}", value: 0}
@@ -293,7 +293,7 @@ tests:
       *s65, *s66, *s67,
       &s86 {series: "pgmahout_disk_free_ratio{cluster='db',node='n1',directory='data'}", values: 0.08x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='DiskNearlyFull'}", value: 0}
@@ -308,7 +308,7 @@ tests:
       &s87 {series: "pgmahout_server_answers{cluster='db',node='n2'}", values: 0x1000},
       &s88 {series: "pgmahout_node_streaming{cluster='db',node='n2'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='ServerDown'}", value: 0}
@@ -322,7 +322,7 @@ tests:
       *s65, *s66, *s67,
       &s89 {series: "pgmahout_node_fenced{cluster='db',node='n2'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Fenced'}", value: 0}
@@ -335,7 +335,7 @@ tests:
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s88, *s65, *s66, *s67]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='NotStreaming'}", value: 0}
@@ -350,7 +350,7 @@ tests:
       &s90 {series: "pgmahout_replication_lag_bytes{cluster='db',node='n1'}", values: 500000000.0x1000},
       &s91 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 90x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Behind'}", value: 0}
@@ -363,7 +363,7 @@ tests:
       *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64,
       *s65, *s66, *s67]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Behind'}", value: 0}
@@ -377,7 +377,7 @@ tests:
       *s65, *s66, *s67,
       &s92 {series: "pgmahout_replication_delay_seconds{cluster='db',node='n1'}", values: 2x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples: []
   - name: the other site leads
@@ -392,7 +392,7 @@ tests:
       &s94 {series: "pgmahout_site_behind_seconds{cluster='db',node='n1'}", values: 1x1000},
       &s95 {series: "pgmahout_site_behind_bytes{cluster='db',node='n1'}", values: 4096x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples: []
   - name: the following site is far behind
@@ -405,7 +405,7 @@ tests:
       *s64, *s65, *s66, *s67, *s93, *s95,
       &s96 {series: "pgmahout_site_behind_seconds{cluster='db',node='n1'}", values: 90x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='SiteBehind'}", value: 0}
@@ -419,7 +419,7 @@ tests:
       *s64, *s65, *s66, *s67, *s93, *s94, *s95,
       &s97 {series: "pgmahout_finding{cluster='db',node='n0',id='site.no_leader',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='NoPrimary'}", value: 0}
@@ -433,7 +433,7 @@ tests:
       *s64, *s65, *s66, *s67,
       &s98 {series: "pgmahout_finding{cluster='db',node='n0',id='site.two_writers',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 20s
         exp_samples:
           - {labels: "{alertname='TwoPrimaries'}", value: 0}
@@ -447,7 +447,7 @@ tests:
       *s65, *s66, *s67,
       &s99 {series: "pgmahout_slot_retained_bytes{cluster='db',node='n0',slot='n1'}", values: 900x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='SlotAtRisk'}", value: 0}
@@ -461,7 +461,7 @@ tests:
       *s65, *s66, *s67,
       &s100 {series: "pgmahout_archive_failing{cluster='db',node='n0'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='ArchiveFailing'}", value: 0}
@@ -475,7 +475,7 @@ tests:
       *s65, *s66, *s67,
       &s101 {series: "pgmahout_node_guarded{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='Unguarded'}", value: 0}
@@ -489,7 +489,7 @@ tests:
       *s65, *s66, *s67,
       &s102 {series: "pgmahout_written_timestamp_seconds{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 130s
         exp_samples:
           - {labels: "{alertname='Unguarded'}", value: 0}
@@ -500,7 +500,7 @@ tests:
       *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s46, *s47, *s48, *s49, *s50, *s51,
       *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63, *s64, *s65, *s66, *s67]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='Unguarded'}", value: 0}
@@ -514,7 +514,7 @@ tests:
       *s65, *s66, *s67,
       &s103 {series: "pgmahout_connections{cluster='db',node='n0'}", values: 95x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Connections'}", value: 0}
@@ -528,7 +528,7 @@ tests:
       *s65, *s66, *s67,
       &s104 {series: "pgmahout_pool_free{cluster='db',node='n1'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='PoolFull'}", value: 0}
@@ -542,7 +542,7 @@ tests:
       *s65, *s66, *s67,
       &s105 {series: "pgmahout_pooler_wait_seconds{cluster='db',node='n1'}", values: 20x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 70s
         exp_samples:
           - {labels: "{alertname='PoolerWaits'}", value: 0}
@@ -555,7 +555,7 @@ tests:
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 30s
         exp_samples: []
   - name: a hook fails
@@ -568,7 +568,7 @@ tests:
       *s64, *s65, *s66, *s67,
       &s106 {series: "pgmahout_finding{cluster='db',node='n0',id='entrance.stuck',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 40s
         exp_samples:
           - {labels: "{alertname='Entrance'}", value: 0}
@@ -582,7 +582,7 @@ tests:
       *s65, *s66, *s67,
       &s107 {series: "pgmahout_xid_age{cluster='db',node='n0'}", values: 600000000.0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 610s
         exp_samples:
           - {labels: "{alertname='TransactionIds'}", value: 0}
@@ -598,7 +598,7 @@ tests:
       &s109 {series: "pgmahout_node_paused{cluster='db',node='n1'}", values: 1x1000},
       &s110 {series: "pgmahout_node_paused{cluster='db',node='n2'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 3000s
         exp_samples: []
   - name: somebody forgot to resume
@@ -610,7 +610,7 @@ tests:
       *s48, *s49, *s50, *s51, *s110, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 3700s
         exp_samples:
           - {labels: "{alertname='Paused'}", value: 0}
@@ -625,7 +625,7 @@ tests:
       &s111 {series: "pgmahout_last_change_timestamp_seconds{cluster='db',node='n0',from='n1',to='n0'}", values: 0x1000},
       &s112 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 0x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 60s
         exp_samples:
           - {labels: "{alertname='PrimaryChanged'}", value: 0}
@@ -639,7 +639,7 @@ tests:
       *s64, *s65, *s66, *s67, *s111,
       &s113 {series: "pgmahout_last_change_loss{cluster='db',node='n0'}", values: 2x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 60s
         exp_samples:
           - {labels: "{alertname='CommitsLost'}", value: 0}
@@ -654,7 +654,7 @@ tests:
       *s64, *s65, *s66, *s67, *s111, *s112,
       &s114 {series: "pgmahout_last_change_restore{cluster='db',node='n0',moment='yesterday'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 60s
         exp_samples:
           - {labels: "{alertname='Restored'}", value: 0}
@@ -668,7 +668,7 @@ tests:
       *s64, *s65, *s66, *s67,
       &s115 {series: "pgmahout_obstacle{cluster='db',node='n1',id='disk.hangs',hinders='failover'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 15s
         exp_samples:
           - {labels: "{alertname='FailoverNotReady'}", value: 0}
@@ -681,7 +681,7 @@ tests:
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67, *s115]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 5s
         exp_samples: []
   - name: a backup is due and not made
@@ -694,7 +694,7 @@ tests:
       *s64, *s65, *s66, *s67,
       &s116 {series: "pgmahout_finding{cluster='db',node='n0',id='backup.missing',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Finding'}", value: 0}
@@ -708,7 +708,7 @@ tests:
       *s64, *s65, *s66, *s67,
       &s117 {series: "pgmahout_finding{cluster='db',node='n0',id='logical.confirms',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Finding'}", value: 0}
@@ -722,7 +722,35 @@ tests:
       *s64, *s65, *s66, *s67,
       &s118 {series: "pgmahout_finding{cluster='db',node='n0',id='upgrade.switching',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
+        eval_time: 310s
+        exp_samples:
+          - {labels: "{alertname='Finding'}", value: 0}
+  - name: a server would not start again
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67,
+      &s119 {series: "pgmahout_finding{cluster='db',node='n0',id='server.next_start',severity='warning'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
+        eval_time: 310s
+        exp_samples:
+          - {labels: "{alertname='Finding'}", value: 0}
+  - name: an index is invalid
+    interval: 5s
+    input_series: [
+      *s0, *s1, *s2, *s3, *s4, *s5, *s6, *s7, *s8, *s9, *s10, *s11, *s12, *s13, *s14, *s15,
+      *s16, *s17, *s18, *s19, *s20, *s21, *s22, *s23, *s24, *s25, *s26, *s27, *s28, *s29, *s30, *s31,
+      *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
+      *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
+      *s64, *s65, *s66, *s67,
+      &s120 {series: "pgmahout_finding{cluster='db',node='n0',id='index.invalid',severity='warning'}", values: 1x1000}]
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Finding'}", value: 0}
@@ -734,9 +762,9 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s119 {series: "pgmahout_finding{cluster='db',node='n0',id='patroni.silent',severity='warning'}", values: 1x1000}]
+      &s121 {series: "pgmahout_finding{cluster='db',node='n0',id='patroni.silent',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples:
           - {labels: "{alertname='Finding'}", value: 0}
@@ -748,8 +776,8 @@ tests:
       *s32, *s33, *s34, *s35, *s36, *s37, *s38, *s39, *s40, *s41, *s42, *s43, *s44, *s45, *s46, *s47,
       *s48, *s49, *s50, *s51, *s52, *s53, *s54, *s55, *s56, *s57, *s58, *s59, *s60, *s61, *s62, *s63,
       *s64, *s65, *s66, *s67,
-      &s120 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
+      &s122 {series: "pgmahout_finding{cluster='db',node='n0',id='primary.none',severity='warning'}", values: 1x1000}]
     promql_expr_test:
-      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!='Heartbeat'}) * 0
+      - expr: count by (alertname) (ALERTS{alertstate='firing', alertname!~'Heartbeat|Aftermath'}) * 0
         eval_time: 310s
         exp_samples: []

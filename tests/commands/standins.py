@@ -106,6 +106,8 @@ def answer(folder, port):
         return {"result": {"taken": True}}
     if question["operation"] == "unlogged":
         return {"result": {"tables": []}}
+    if question["operation"] == "foresee-restart":
+        return {"result": {"work": []}}
     if question["operation"] == "given-up":
         return {"result": {"cluster": state_of(name, primary)["system_identifier"], "history": ""}}
     if question["operation"] == "restore-aside":

@@ -275,7 +275,7 @@ def test_dump_arrives_byte_for_byte_through_a_pipe_and_in_a_private_file(pgmahou
     file = nodes.folder / "shop.sql"
     piped, _ = (subprocess.run([pgmahout, "restore", "--latest", "--database", "shop", "--out", out, "-i", nodes.inventory],
                                timeout=300, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, check=True) for out in ("-", file))
-    assert piped.stdout == file.read_bytes() == DUMP_LINE + b"\n"
+    assert piped.stdout == file.read_bytes() == b"\\set ON_ERROR_STOP on\n" + DUMP_LINE + b"\n"
     assert list(nodes.folder.glob("shop.sql*")) == [file]
     assert file.stat().st_mode & 0o777 == 0o600
 

@@ -124,7 +124,8 @@ TEST_CASE("the security page has every command that postgres may run as root") {
     CHECK_MESSAGE(known != told.end(), rule);
     if (known != told.end()) allowed.insert(*known);
   }
-  if (sudoers.contains("/on_device ")) allowed.insert("on_device");
+  for (const std::string ours : {"on_device", "wake_clients"})
+    if (sudoers.contains("/" + ours + " ")) allowed.insert(ours);
   CHECK(told == allowed);
 }
 

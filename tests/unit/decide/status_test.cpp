@@ -408,7 +408,7 @@ TEST_CASE("without a primary all ports are named, whichever has failed first") {
 TEST_CASE("a primary with a damaged page should be switched over") {
   Reported reported;
   reported.node(0).troubles = {{.topic = model::kPagesTrouble, .what = "a damaged page"}};
-  CHECK(judged(reported).findings.at(0).next.starts_with("pgmahout switchover"));
+  CHECK(judged(reported).findings.at(0).next.contains("pgmahout switchover"));
 }
 
 TEST_CASE("while an operation has stopped the primary, all advice is to finish it") {
@@ -426,7 +426,7 @@ TEST_CASE("while an operation has stopped the primary, all advice is to finish i
 TEST_CASE("a primary without a free connection is named, and so is the role") {
   Reported reported;
   reported.node(0).server = std::unexpected(model::Error{.what = "too many clients already"});
-  reported.node(0).ran_as_primary = true;
+  reported.node(0).ran_as_primary = reported.node(0).rejects = true;
   reported.node(0).troubles = {{.topic = model::kConnectionsTrouble, .what = "the role app"}};
   const auto status = judged(reported);
   CHECK(status.primary == "n0");

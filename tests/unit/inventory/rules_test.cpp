@@ -273,6 +273,10 @@ std::vector<Violation> about_paths() {
        "holds the data directory"},
       {"own-data-directory", with("    pgmahout_postgresql_data_directory: /var/lib/\n"),
        "belongs to the system"},
+      {"own-wal-directory",
+       with("    pgmahout_postgresql_data_directory: /d/a/data\n"
+            "    pgmahout_postgresql_wal_directory: /d/a/data/wal\n"),
+       "overlap"},
       {"own-archive-directory", with("    pgmahout_postgresql_archive_directory: /mnt\n"),
        "belongs to the system"},
   };

@@ -90,7 +90,7 @@ constexpr std::array<Operation, 75> kOperations{{
     {"history", Caller::node, {}, kHistoryTime, history},
     {"hold", Caller::node, kHoldFields, kHoldTime, hold},
     {"inspect", Caller::controller, kInspectFields, kInspectTime, inspect},
-    {"lacks", Caller::node, {}, kServiceTime, lacks},
+    {"lacks", Caller::controller, {}, kServiceTime, lacks},
     {"ledger", Caller::controller, {}, kProbeTime, ledger},
     {"last-wal", Caller::node, kLastWalFields, kLastWalTime, last_wal},
     {LeaseRequest::kOperation, Caller::node, kFieldNames<LeaseRequest>, kProbeTime, lease},

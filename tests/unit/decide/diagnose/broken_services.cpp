@@ -132,7 +132,8 @@ std::vector<Broken> broken_services() {
        [](Diagnosed& reported) { reported.server(0).standbys.push_back({.name = "stranger/n1"}); }},
       {"logical.confirms", "n0",
        [](Diagnosed& reported) {
-         reported.server(0).slots.push_back({.name = "n1", .logical = true, .confirms = true});
+         reported.server(0).slots.push_back(
+             {.name = "n1", .active = true, .logical = true, .confirms = true});
        }},
       {"vip.nowhere", "", [](Diagnosed& reported) { reported.node(0).holds_vip = false; }},
       {"vip.twice", "", [](Diagnosed& reported) { reported.node(1).holds_vip = true; }},
