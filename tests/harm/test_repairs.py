@@ -16,18 +16,18 @@ LADDERS = 60
 LEAK = """
 import sys, time, psycopg
 held = []
-try:
-    while len(held) < 2000:
-        held.append(psycopg.connect(sys.argv[1], autocommit=True))
-except psycopg.Error as error:
-    print(str(error).splitlines()[0], flush=True)
 for _ in range(300):
+    try:
+        while len(held) < 2000:
+            held.append(psycopg.connect(sys.argv[1], autocommit=True))
+    except psycopg.Error as error:
+        print(str(error).splitlines()[0], flush=True)
     held[0].execute("SELECT txid_current()")
     time.sleep(1)
 """
 SQUAT = """
 import socket, time
-port = socket.socket()
+port = socket.socket(socket.AF_INET6)
 port.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
 while True:
     try:
@@ -112,6 +112,15 @@ def test_no_copy_for_a_port_that_is_taken(cluster):
         assert "already in use" in flat(status_says(cluster, "it is not copied", HANGS))
     is_healthy(cluster)
     assert cluster.on(standby, *mark) == before
+
+
+def test_a_standby_that_has_started_without_its_address_gets_it(cluster):
+    _, standby, _ = roles(cluster)
+    before = postmaster(cluster, standby)
+    with service(cluster, standby, "python3", "-c", SQUAT.replace("AF_INET6", "AF_INET")):
+        cluster.on(standby, "kill", "-QUIT", before)
+        assert wait_for(lambda: postmaster(cluster, standby) != before and answers(cluster, standby, "SELECT 1"), HANGS)
+    is_healthy(cluster)
 
 
 def test_a_primary_whose_directory_was_emptied_is_copied(cluster):

@@ -18,9 +18,9 @@
   changed_when: true
   when: update_cluster.proxy is defined
 
-# Ansible skips "always" for a host that it has given up.
+# Ansible skips "always" for a host that it has given up. The wait below stops the run if this one stays away.
 - name: Reboot the host, and leave no pause behind
-  ignore_unreachable: "{{ __update_stays_primary | bool }}"
+  ignore_unreachable: true
   block:
     - name: Stop the primary, so that no standby takes its place
       ansible.builtin.import_tasks: stop_primary.yml

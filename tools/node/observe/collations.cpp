@@ -44,7 +44,10 @@ constexpr const char* kLackingLibraries = R"(
                                           FROM unnest(string_to_array(current_setting('dynamic_library_path'), ':')) AS folder)) AS path
       WHERE (pg_stat_file(replace(path, '$libdir', libraries) || ending, true)).size IS NOT NULL))";
 
-constexpr const char* kLacksLocale = "22023";
+// The error of a login has no code of its own, but names that function in every language.
+bool lacks_locale(const model::Error& error) {
+  return error.sqlstate == "22023" || error.what.contains("setlocale()");
+}
 
 // It was dropped or closed since it was listed.
 bool is_closed(const model::Error& error) {
@@ -63,14 +66,14 @@ model::Result<void> add_lacks(ports::SqlSession& session, const std::string& whe
     const auto object = row.at(2).value_or("");
     const auto used = session.run(
         {.text = "SELECT 'a'::text < 'b' COLLATE" + object.substr(object.find(' '))}, deadline);
-    if (!used && used.error().sqlstate != kLacksLocale) return std::unexpected(used.error());
+    if (!used && !lacks_locale(used.error())) return std::unexpected(used.error());
     if (!used) lacks.push_back("the locale " + row.at(4).value_or("") + where);
   }
   return {};
 }
 
 model::Result<void> add_collations(const model::Result<ports::Rows>& rows, Collations& found) {
-  if (!rows && (is_closed(rows.error()) || rows.error().sqlstate == kLacksLocale)) return {};
+  if (!rows && (is_closed(rows.error()) || lacks_locale(rows.error()))) return {};
   if (!rows) return std::unexpected(rows.error());
   for (const auto& cells : rows->rows) {
     RowReader row(cells);
@@ -131,7 +134,7 @@ model::Result<std::vector<std::string>> ask_lacks(ports::Sql& sql, ports::SqlTar
     const auto session = sql.connect(server, deadline);
     const auto done =
         session ? add_lacks(**session, where, deadline, lacks) : model::without_value(session);
-    if (!done && done.error().sqlstate == kLacksLocale)
+    if (!done && lacks_locale(done.error()))
       lacks.push_back("the locale " + row.at(1).value_or("") + where);
     else if (!done && !is_closed(done.error()))
       return std::unexpected(done.error());

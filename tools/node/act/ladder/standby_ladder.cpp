@@ -153,6 +153,12 @@ std::optional<OwnAnswer> StandbyLadder::ask_own_server() {
   const bool is_stuck = state && state->in_recovery && replay_is_stuck(*state);
   own_ = state ? std::optional(*state) : std::nullopt;
   if (!state) return without_answer(state.error());
+  // PostgreSQL starts without an address that was taken then, and never tries it again.
+  if (const auto port = watch_.latest().ports.server;
+      state->in_recovery && port.probe == model::Probe::absent && port.is_closed()) {
+    own_.reset();
+    return OwnAnswer::fails;
+  }
   if (!state->in_recovery || state->in_turn || state->promoting || state->has_backlog ||
       state->is_held_back)
     return std::nullopt;

@@ -19,6 +19,8 @@ constexpr ports::Duration kCollationsRetryDelay{5000};
 constexpr ports::Duration kCollationsInterval{30000};
 // A look opens sessions in each database, and gets this share of the time.
 constexpr int kRestForEachComparison = 200;
+// An earlier comparison says nothing about a database or an index that has come since.
+constexpr int kFailuresThatEndTrust = 12;
 // Names the postmaster. It has loaded its libraries for good.
 constexpr const char* kComparedNote = ".pgmahout-compared";
 
@@ -53,11 +55,12 @@ void SortingWatch::poll() {
   next_look_ =
       now + took +
       (done ? std::max(kCollationsInterval, took * kRestForEachComparison) : kCollationsRetryDelay);
-  if (done) std::ignore = context_.server.leave_note(kComparedNote, postmaster);
-  const bool has_failed_before = std::exchange(has_failed_, !done);
+  failures_ = done ? 0 : failures_ + 1;
+  if (done || failures_ == kFailuresThatEndTrust)
+    std::ignore = context_.server.leave_note(kComparedNote, done ? postmaster : "");
   if (context_.server.note(kComparedNote) == postmaster)
     end_trouble(context_, model::kUncomparedTrouble);
-  else if (!done && has_failed_before)
+  else if (failures_ > 1)
     note_trouble(context_, model::kUncomparedTrouble, {.what = done.error().what});
 }
 

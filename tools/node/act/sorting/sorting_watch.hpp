@@ -25,7 +25,7 @@ class SortingWatch {
   ports::SessionPool sessions_;
   ports::Row judged_;  ///< the server's state at the last look
   ports::TimePoint next_look_;
-  bool has_failed_ = false;
+  int failures_ = 0;  ///< in a row
 };
 
 /// Whether that watch has compared this very server, and has found nothing against its readers.

@@ -135,11 +135,11 @@ model::Result<std::string> free_wal_place(const Context& context) {
   const fs::path home = own_places(context).wal;
   if (home.empty()) return "";
   const std::string in_use = wal_link_in(context.cluster.postgresql.data_directory);
-  if (entries_in(home).empty() && home != in_use) return home;
+  if (entries_in(home).empty() && home != in_use) return home.string();
   for (const char letter : kFolderLetters)
     if (const auto place = home / (std::string("pgmahout-") + letter);
         entries_in(place).empty() && place != in_use)
-      return place;
+      return place.string();
   return std::unexpected(
       model::Error{.kind = model::ErrorKind::refused,
                    .what = "all folders for WAL in " + home.string() + " are taken",
