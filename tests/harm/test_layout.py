@@ -22,8 +22,10 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     cluster.everywhere(lambda host: cluster.on(host, "install", "-d", "-o", "postgres", "-m", "0700", "/srv/ts", "/srv/own"))
     cluster.sql(primary, "CREATE TABLESPACE ts LOCATION '/srv/ts'")
     cluster.sql(primary, "CREATE TABLE placed TABLESPACE ts AS SELECT 7 AS id")
+    cluster.sql(primary, "CHECKPOINT")  # or a standby's next start would make the link anew
     for host in standbys:
         assert wait_for(lambda: cluster.try_on(host, *AS_POSTGRES, "psql", "-Atc", "TABLE placed"), HANGS)
+        cluster.sql(host, "CHECKPOINT")
         changed(cluster, "fence", host)
         cluster.on(host, *AS_POSTGRES, "sh", "-ec", f"cd {data_of(cluster, host)}; mv pg_wal /srv/own/wal; ln -s /srv/own/wal pg_wal;"
                    "mkdir -m 0700 /srv/own/ts; mv /srv/ts/* /srv/own/ts; ln -sfn /srv/own/ts pg_tblspc/*")
@@ -53,7 +55,7 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     cluster.sql(cluster.primary(), "DROP TABLE placed")
     changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])
     is_as_before()
-    assert "old" not in pgmahout(cluster, "status").said.split()
+    assert "/srv/own" not in pgmahout(cluster, "status").said
 
 
 def test_one_setting_moves_the_wal_to_a_disk_of_its_own(cluster):
