@@ -55,7 +55,7 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     cluster.sql(cluster.primary(), "DROP TABLE placed")
     changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])
     is_as_before()
-    assert "/srv/own" not in pgmahout(cluster, "status").said
+    assert "old" not in pgmahout(cluster, "status").said.split()
 
 
 def test_one_setting_moves_the_wal_to_a_disk_of_its_own(cluster):

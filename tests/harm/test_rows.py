@@ -34,6 +34,15 @@ def test_deleted_rows_come_back(cluster):
     assert ended.code == REFUSED and "has Orders already" in ended.said, ended.said
 
 
+def test_no_check_of_a_domain_runs_as_the_superuser(cluster):
+    assert ask(cluster, at(cluster), """CREATE DOMAIN own AS int CHECK (current_user = 'ledger');
+        CREATE TABLE checked (one own, many own[]); INSERT INTO checked VALUES (1, '{2}')""") == ""
+    assert pgmahout(cluster, "backup", "mark", "checked").code == 0
+    ended = pgmahout(cluster, "restore", "--database", "ledger", "--table", "checked", "--to-name", "checked", "--as", "earlier")
+    assert ended.code == 0, ended.said
+    assert ask(cluster, at(cluster), "INSERT INTO checked SELECT one, many::own[] FROM earlier RETURNING *") == "1|{2}"
+
+
 def test_a_dump_stops_at_a_table_that_exists(cluster, here):
     dump = here / "orders.sql"
     assert pgmahout(cluster, "restore", "--database", "ledger", "--table", '"Orders"', "--to-name", "whole", "--out", dump).code == 0

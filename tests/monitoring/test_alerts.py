@@ -236,7 +236,7 @@ def test_each_alert_links_to_a_whole_runbook():
     assert list(sections) == [rule["alert"] for rule in rules]
     for rule in rules:
         # tests/harm opens the links of real messages.
-        assert rule["annotations"]["runbook_url"].endswith("}}/user/#" + rule["alert"].lower())
+        assert rule["annotations"]["runbook_url"] == "{{ $externalURL }}/user/#" + rule["alert"].lower()
         assert re.findall(r"^\*\*(.*?)\*\*", sections[rule["alert"]], re.M) == ["Clients notice:", "What heals by itself:", "Repair:", "Never"]
 
 

@@ -70,3 +70,13 @@ TEST_CASE("a node remembers the disk of its WAL, where other programs' files sta
   CHECK(exists(theirs));
   CHECK_FALSE(exists(node.disk / kPlacedSegment));
 }
+
+TEST_CASE("a user's files beside the WAL outlast its move and its removal") {
+  PlacedNode node;
+  const auto names = {"20270101.dump", "RECOVERY.txt", "notes.txt"};
+  for (const std::string name : names) node.top.write("data/pg_wal/" + name, "");
+  REQUIRE(act::arrange_wal(node.context()));
+  REQUIRE(act::remove_linked_wal(node.data));
+  for (const std::string name : names) CHECK_MESSAGE(exists(node.disk / name), name);
+  CHECK_FALSE(exists(node.disk / kPlacedSegment));
+}

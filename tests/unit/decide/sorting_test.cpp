@@ -85,3 +85,16 @@ TEST_CASE("status names the standby that sorts differently") {
   CHECK(findings.front().id == "sorting.differs");
   CHECK(findings.front().node == "n1");
 }
+
+TEST_CASE("a missing library stops a switchover only if the primary has it") {
+  Reported reported;
+  const auto is_allowed = [&] {
+    return decide::propose_switchover(
+               {.cluster = reported.cluster, .reports = reported.reports, .to = "n1"})
+        .allowed();
+  };
+  reported.node(1).troubles = {{.topic = model::kLacksTrouble, .what = "the library gone"}};
+  CHECK_FALSE(is_allowed());
+  reported.node(0).troubles = reported.node(1).troubles;
+  CHECK(is_allowed());
+}

@@ -408,7 +408,9 @@ TEST_CASE("without a primary all ports are named, whichever has failed first") {
 TEST_CASE("a primary with a damaged page should be switched over") {
   Reported reported;
   reported.node(0).troubles = {{.topic = model::kPagesTrouble, .what = "a damaged page"}};
-  CHECK(judged(reported).findings.at(0).next.contains("pgmahout switchover"));
+  CHECK(judged(reported).findings.at(0).next.starts_with(
+      "pgmahout-heal switches over after a minute, if that loses nothing; by hand: pgmahout "
+      "switchover"));
 }
 
 TEST_CASE("while an operation has stopped the primary, all advice is to finish it") {

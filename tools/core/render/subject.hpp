@@ -87,7 +87,7 @@ using Files = model::Result<std::vector<RenderedFile>>;
 /// recovery_1st_stage and pgpool_remote_start in the data directory
 [[nodiscard]] Files recovery_scripts(const Subject& subject);
 
-/// What a unit that runs the server must wait for, as RequiresMountsFor takes it.
+/// Lists the directories that systemd must mount before the server starts, for RequiresMountsFor.
 [[nodiscard]] model::Result<std::string> mounts_of_server(const Subject& subject);
 
 }  // namespace pgmahout::render

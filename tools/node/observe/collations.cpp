@@ -44,11 +44,6 @@ constexpr const char* kLackingLibraries = R"(
                                           FROM unnest(string_to_array(current_setting('dynamic_library_path'), ':')) AS folder)) AS path
       WHERE (pg_stat_file(replace(path, '$libdir', libraries) || ending, true)).size IS NOT NULL))";
 
-// The error of a login has no code of its own, but names that function in every language.
-bool lacks_locale(const model::Error& error) {
-  return error.sqlstate == "22023" || error.what.contains("setlocale()");
-}
-
 // It was dropped or closed since it was listed.
 bool is_closed(const model::Error& error) {
   return error.sqlstate == "3D000" || error.sqlstate == "55000";
@@ -140,6 +135,11 @@ model::Result<std::vector<std::string>> ask_lacks(ports::Sql& sql, ports::SqlTar
       return std::unexpected(done.error());
   }
   return lacks;
+}
+
+// The error of a login has no code of its own, but names that function in every language.
+bool lacks_locale(const model::Error& error) {
+  return error.sqlstate == "22023" || error.what.contains("setlocale()");
 }
 
 }  // namespace pgmahout::observe

@@ -33,8 +33,11 @@ using Collations = std::vector<Collation>;
 [[nodiscard]] model::Result<Collations> ask_collations(ports::Sql& sql, ports::SqlTarget server,
                                                        const ports::Deadline& deadline);
 
-/// What the data of that server need, and its host lacks: "the locale de_DE.UTF-8 of the database
-/// shop", "the library postgis-3 of the database maps".
+/// Whether a login or a query has failed because the host lacks a locale.
+[[nodiscard]] bool lacks_locale(const model::Error& error);
+
+/// Lists the locales and libraries that this server's data need and its host lacks: "the locale
+/// de_DE.UTF-8 of the database shop", "the library postgis-3 of the database maps".
 [[nodiscard]] model::Result<std::vector<std::string>> ask_lacks(ports::Sql& sql,
                                                                 ports::SqlTarget server,
                                                                 const ports::Deadline& deadline);

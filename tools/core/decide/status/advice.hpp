@@ -8,7 +8,7 @@
 
 namespace pgmahout::decide {
 
-/// What ends a pause of that owner. Only a person's own is ended by `pgmahout resume`.
+/// Tells the user how to end that owner's pause. It advises `pgmahout resume` only for a person's.
 [[nodiscard]] std::string advice_for_pause(const std::string& owner);
 
 /// Whether the finding `cause` explains `effect`, whose own advice would then do harm or nothing.

@@ -26,10 +26,20 @@ constexpr const char* kEarlierTable = R"(
     FROM pg_class c WHERE oid = $1::oid AND relkind IN ('r', 'p', 'm'))";
 
 // The users' event triggers stay silent. A publication of all tables would stop its subscribers,
-// which lack this one; none takes an unlogged table.
+// which lack this one; none takes an unlogged table. COPY would run a domain's checks as the
+// superuser. So a domain gives way to its base type, and a type that may hold one to text.
 constexpr const char* kBeforeRows = R"(BEGIN;
 SET LOCAL session_replication_role = replica;
 CREATE TABLE {table} ({columns});
+WITH RECURSIVE bases AS (
+  SELECT attname, atttypid AS declared, atttypid AS base, atttypmod AS modifier
+    FROM pg_attribute WHERE attrelid = {name}::regclass AND attnum > 0
+  UNION ALL SELECT attname, declared, typbasetype, typtypmod FROM bases JOIN pg_type ON oid = base WHERE typtype = 'd')
+SELECT format('ALTER TABLE %s ALTER %I TYPE %s USING NULL', {name}, attname,
+              CASE WHEN is_plain THEN format_type(base, modifier) ELSE 'text' END)
+  FROM bases JOIN pg_type t ON t.oid = base LEFT JOIN pg_type element ON element.oid = t.typelem,
+       LATERAL (SELECT t.oid < 16384 OR coalesce(element.typtype, t.typtype) IN ('b', 'e')) AS kind (is_plain)
+ WHERE t.typtype <> 'd' AND (base <> declared OR NOT is_plain) \gexec
 SELECT format('ALTER TABLE %s OWNER TO %s', {name}, coalesce(
          (SELECT relowner::regrole FROM pg_class WHERE oid = to_regclass({present})), to_regrole({owner}),
          (SELECT datdba::regrole FROM pg_database WHERE datname = current_database()))) \gexec

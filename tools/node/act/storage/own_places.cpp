@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <regex>
 
 #include "model/json.hpp"
-#include "model/wal_file.hpp"
 #include "ports/files.hpp"
 
 namespace pgmahout::act {
@@ -48,11 +48,10 @@ std::string above_our_folder(const fs::path& path) {
 }
 
 bool belongs_to_wal(const fs::path& entry) {
-  const std::string name = entry.filename();
-  return std::min(name.find_first_not_of("0123456789ABCDEF"), name.size()) >=
-             model::kTimelineDigits ||
-         name == "archive_status" || name == "summaries" || name.starts_with("xlogtemp.") ||
-         name.starts_with("RECOVERY") || name.starts_with("pgsql_tmp.");
+  static const std::regex of_postgresql(
+      R"([0-9A-F]{24}([.]partial|[.][0-9A-F]{8}[.]backup)?|[0-9A-F]{8}[.]history|archive_status)"
+      R"(|summaries|xlogtemp[.][0-9]+|RECOVERY(XLOG|HISTORY)|pgsql_tmp[.].*)");
+  return std::regex_match(entry.filename().string(), of_postgresql);
 }
 
 model::Error from_file_system(const fs::path& path, const std::error_code& failure) {
@@ -72,10 +71,10 @@ model::Result<void> remove_link_and_wal(const fs::path& link, const std::string&
   return done;
 }
 
-model::Result<void> duplicate_wal(const fs::path& from, const fs::path& to, bool is_top = true) {
+model::Result<void> duplicate_wal(const fs::path& from, const fs::path& to, bool is_shared) {
   auto done = ports::make_directories(to);
   for (const auto& entry : entries_in(from)) {
-    if (!done || (is_top && !belongs_to_wal(entry))) continue;
+    if (!done || (is_shared && !belongs_to_wal(entry))) continue;
     std::error_code other_disk;
     if (fs::is_directory(entry, other_disk))
       done = duplicate_wal(entry, to / entry.filename(), false);
@@ -91,7 +90,8 @@ model::Result<void> move_wal(const fs::path& data, const fs::path& to) {
   if (fs::directory_iterator(data / "pg_wal", failure); !failure)
     fs::create_directory_symlink(to, data / kMovingWal, failure);
   if (failure) return std::unexpected(from_file_system(data / "pg_wal", failure));
-  auto done = duplicate_wal(data / "pg_wal", to);
+  // Other programs' files stay behind a link. A plain directory goes, so they come along.
+  auto done = duplicate_wal(data / "pg_wal", to, !wal_link_in(data).empty());
   if (done && renameat2(AT_FDCWD, (data / kMovingWal).c_str(), AT_FDCWD, (data / "pg_wal").c_str(),
                         RENAME_EXCHANGE) != 0)
     done = std::unexpected(from_file_system(data / "pg_wal", {errno, std::generic_category()}));

@@ -5,6 +5,7 @@
 #include <atomic>
 
 #include "node/act/pause.hpp"
+#include "node/observe/collations.hpp"
 #include "node/observe/sql_values.hpp"
 
 namespace pgmahout::act {
@@ -88,8 +89,8 @@ bool StatisticsKeeper::visit(const std::string& database, const char* due,
   target.options += " -c synchronous_commit=local -c lock_timeout=100ms";
   if (due == kDueForVacuum) target.options += " -c vacuum_cost_delay=2";
   const auto session = context_.sql.connect(target, context_.deadline.within(kUpkeepTimeout));
-  // A database that admits nobody has a finding of its own.
-  if (!session) return session.error().sqlstate.starts_with("22");
+  // A database whose locale is missing admits nobody, and has a finding of its own.
+  if (!session) return observe::lacks_locale(session.error());
   const auto ask = [&](const ports::Query& query) {
     return (*session)->run(query, context_.deadline.within(kUpkeepTimeout));
   };
