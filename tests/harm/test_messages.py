@@ -41,6 +41,9 @@ def webhook(cluster):
     messages = []
     with meanwhile(cluster.argv("run", "--", sys.executable, "-c", HEAR)) as hook:
         threading.Thread(target=lambda: messages.extend(map(json.loads, hook.stdout)), daemon=True).start()
+        # Alertmanager still has the messages that nobody took before.
+        while wait_for(lambda: messages, 70):
+            messages.clear()
         yield messages
 
 
@@ -57,12 +60,14 @@ def test_a_lost_primary_is_one_message_and_its_return_another(cluster):
     keep_authority(cluster)
     with webhook(cluster) as messages:
         cluster.lab("kill", primary)
-        successor = has_failed_over(cluster, primary)
-        assert wait_for(lambda: messages, HANGS)
-        assert not wait_for(lambda: len(messages) > 1, 70), messages
-        cluster.lab("boot", primary)
+        try:
+            successor = has_failed_over(cluster, primary)
+            assert wait_for(lambda: messages, HANGS)
+            assert not wait_for(lambda: len(messages) > 1, 70), json.dumps(messages)
+        finally:
+            cluster.lab("boot", primary)
         assert wait_for(lambda: len(messages) > 1, HANGS)
-        assert not wait_for(lambda: len(messages) > 2, QUIET), messages
+        assert not wait_for(lambda: len(messages) > 2, QUIET), json.dumps(messages)
     assert [(message["status"], *(alert["labels"]["alertname"] for alert in message["alerts"])) for message in messages] == [
         ("firing", "HostSilent"), ("resolved", "HostSilent")]
     assert messages[0]["alerts"][0]["annotations"]["summary"] == f"{primary}: the host does not answer; the primary is {successor}"

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, wait_for
-from failoverlib.operations import pgmahout
+from failoverlib.operations import PGMAHOUT, pgmahout
 from harmless import (KIND, answers, at, data_of, flat, has_failed_over, meanwhile, postmaster, postmasters, roles, service,
                       status_forgets, status_says)
 from steps import ask, console, is_healthy
@@ -120,6 +120,16 @@ def test_a_standby_that_has_started_without_its_address_gets_it(cluster):
     with service(cluster, standby, "python3", "-c", SQUAT.replace("AF_INET6", "AF_INET")):
         cluster.on(standby, "kill", "-QUIT", before)
         assert wait_for(lambda: postmaster(cluster, standby) != before and answers(cluster, standby, "SELECT 1"), HANGS)
+    is_healthy(cluster)
+
+
+def test_a_primary_that_has_started_without_its_address_does_not_stay_so(cluster):
+    primary, *_ = roles(cluster)
+    before = postmaster(cluster, primary)
+    with service(cluster, primary, "python3", "-c", SQUAT.replace("AF_INET6", "AF_INET")):
+        with meanwhile(cluster.argv("run", "--", PGMAHOUT, "restart", primary, "--in-place", "--yes", "-i", cluster.inventory)):
+            assert wait_for(lambda: postmaster(cluster, primary) != before and answers(cluster, primary, "SELECT 1"), HANGS)
+    assert wait_for(lambda: ask(cluster, at(cluster), "SELECT txid_current() > 0") == "t", HANGS, 2)
     is_healthy(cluster)
 
 

@@ -6,13 +6,17 @@ from harmless import KIND, flat, roles, status_forgets, status_says
 from steps import changed, is_healthy
 
 pytestmark = pytest.mark.cluster(KIND)
-LOCALE = ("localedef", "-i", "en_US", "-f", "UTF-8", "en_US.UTF-8")
+
+
+def make_locale(cluster, host, name):
+    """A running server does not read glibc's archive again."""
+    cluster.on(host, "localedef", "--no-archive", "-i", name, "-f", "UTF-8", f"{name}.UTF-8")
 
 
 def test_data_from_a_library_without_versions_are_checked(cluster):
     """musl calls it en_US, and sorts by bytes."""
     primary, *_ = roles(cluster)
-    cluster.everywhere(lambda host: cluster.on(host, *LOCALE))
+    cluster.everywhere(lambda host: make_locale(cluster, host, "en_US"))
     cluster.sql(primary, "CREATE DATABASE alpine TEMPLATE template0 LOCALE_PROVIDER libc LOCALE 'C'")
     cluster.psql(primary, "alpine", "CREATE EXTENSION amcheck; CREATE TABLE t (x text PRIMARY KEY);"
                                     "INSERT INTO t SELECT chr(65 + n % 2 * 32 + n % 26) || n FROM generate_series(1, 9999) n")
@@ -29,7 +33,7 @@ def test_a_standby_that_lacks_a_library_or_a_locale_is_no_target(cluster):
     library = cluster.sql(primary, "SELECT setting FROM pg_config WHERE name = 'PKGLIBDIR'") + "/citext.so"
     cluster.on(lacking, "mv", library, f"{library}.away")
     for host in (primary, other):
-        cluster.on(host, "localedef", "-i", "de_DE", "-f", "UTF-8", "de_DE.UTF-8")
+        make_locale(cluster, host, "de_DE")
     cluster.sql(primary, "CREATE EXTENSION citext")
     cluster.sql(primary, "CREATE DATABASE de TEMPLATE template0 LOCALE_PROVIDER libc LOCALE 'de_DE.UTF-8'")
     said = flat(status_says(cluster, "the locale de_DE.UTF-8 of the database de"))

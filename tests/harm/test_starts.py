@@ -28,7 +28,7 @@ def test_status_and_the_plans_know_what_alter_system_has_written(cluster):
     before = postmasters(cluster)
     for host in (primary, standby):
         cluster.sql(host, "ALTER SYSTEM SET shared_buffers = '900GB'")
-        status_says(cluster, f"{host}: its server would not start again")
+    status_says(cluster, f"{', '.join(sorted((primary, standby)))}: its server would not start again")
     for words in (("restart", standby), ("restart", "--in-place"), ("switchover", "--to", standby), ("reboot",)):
         ended = pgmahout(cluster, *words, "--yes")
         assert ended.code == REFUSED and "MB of shared memory" in flat(ended), ended.said
@@ -38,6 +38,16 @@ def test_status_and_the_plans_know_what_alter_system_has_written(cluster):
     status_says(cluster, "The last good configuration is back")
     status_forgets(cluster, "would not start again")
     is_healthy(cluster)
+
+
+def test_no_restart_without_a_trial(cluster):
+    _, standby, _ = roles(cluster)
+    before = postmaster(cluster, standby)
+    cluster.on(standby, "chmod", "o-w", "/tmp")
+    ended = pgmahout(cluster, "restart", standby, "--yes")
+    cluster.on(standby, "chmod", "o+w", "/tmp")
+    assert ended.code != 0 and "its next start could not be tried" in flat(ended), ended.said
+    assert postmaster(cluster, standby) == before
 
 
 @pytest.mark.parametrize("of_primary", (False, True))

@@ -299,6 +299,10 @@ std::vector<Violation> about_names() {
       {"known-groups", user("name: app, groups: [nobody]"), "nobody, which is not a role"},
       {"usable-databases", with("    pgmahout_databases: [{name: app}, {name: app}]\n"),
        "the database app is listed twice"},
+      {"usable-databases",
+       with("    pgmahout_haproxy: true\n    pgmahout_pgbouncer: true\n    pgmahout_databases: "
+            "[{name: pgbouncer}]\n"),
+       "PgBouncer keeps that name"},
       {"usable-databases", with("    pgmahout_databases: [{name: template1}]\n"),
        "exists in every cluster"},
       {"usable-databases", with("    pgmahout_databases: [{name: app, owner: nobody}]\n"),
@@ -617,6 +621,20 @@ TEST_CASE("many databases get a warning, unless a role's sessions serve them all
   CHECK(load_plain(with(many + "    pgmahout_pgbouncer_shares_sessions: true\n"))
             .value()
             .warnings.empty());
+}
+
+TEST_CASE("a name that YAML would change is refused, and one that it keeps is not") {
+  const auto refusal = [](const std::string& line) {
+    const auto loaded = load_plain(with("    " + line + "\n"));
+    return loaded ? "" : to_string(loaded.error().front());
+  };
+  CHECK(refusal("pgmahout_databases: [{name: 007}]")
+            .contains("name is text, but YAML reads this as the number 7"));
+  CHECK(refusal("pgmahout_databases: [{name: 2024_01}]").contains("the number 202401"));
+  CHECK(refusal("pgmahout_databases: [{name: app, readers: [1.10]}]").contains("the number 1.1"));
+  CHECK(refusal("pgmahout_replication_user: 12:30").contains("the number 750"));
+  CHECK(refusal("pgmahout_databases: [{name: '007'}, {name: 2024}]") == "");
+  CHECK(refusal("pgmahout_postgresql_settings: {random_page_cost: 1.10}") == "");
 }
 
 TEST_CASE("an access rule that cannot hold gets a warning") {

@@ -10,6 +10,7 @@
 #include "controller/inventory/document.hpp"
 #include "controller/inventory/file.hpp"
 #include "controller/inventory/scalar.hpp"
+#include "settings/scalars.hpp"
 
 namespace pgmahout::inventory {
 
@@ -88,6 +89,7 @@ class Handler : public YAML::EventHandler {
       set(value, resolve(value.place, tag, text));
       if (tag == kPlain && value.text() && *value.text() != text)
         diagnostics_->times.insert(place_key(value.place));
+      value.respelled = !value.text() && settings::as_text(value).value_or(text) != text;
       value.unsafe = value.text() != nullptr && builder_.inside_unsafe();
     }
   }

@@ -291,6 +291,11 @@ std::string connection_lines(const model::ConnectionText& connection) {
       "also\n"
       "  end slow statements: set them above your longest one.\n"
       "- target_session_attrs and targetServerType reject a server that has become a standby.\n";
+  if (connection.through != "the virtual IP")
+    text +=
+        "- An idle session of Java or asyncpg has only its kernel's keepalives. On its machine, "
+        "set\n"
+        "  net.ipv4.tcp_keepalive_time=5, tcp_keepalive_intvl=2 and tcp_keepalive_probes=5.\n";
   if (connection.authority)
     text +=
         "- ca.crt is /etc/pgmahout/tls/ca.crt of any node. It proves that this cluster answers.\n";

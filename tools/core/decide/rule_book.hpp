@@ -136,7 +136,8 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
      "{node} lacks a locale or a library that the data need",
      "its server tries each database, collation and library in use",
      "logins or queries fail there; no switchover and no change of site makes it primary",
-     "name the same databases and extensions in its inventory, and run site.yml"},
+     "name the same databases and extensions in its inventory, and run site.yml. After locale-gen, "
+     "run pgmahout restart {node}"},
     {"server.tablespace", "", model::Severity::critical,
      "{node} lacks the directory of a tablespace that was created on the primary",
      "the log: a directory does not exist",

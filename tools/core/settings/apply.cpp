@@ -59,6 +59,7 @@ struct Apply {
              near.empty() ? "" : fmt::format("did you mean {}?", near));
   }
   void operator()(const TextType& type) const {
+    if (auto complaint = respelling_of(*value)) return complaints.push_back(*std::move(complaint));
     auto text = as_text(*value);
     if (text && type.form->fits(*text)) return type.set(target, *std::move(text));
     complain(fmt::format("must be {}, not {}", type.form->expected, shown(*value)));

@@ -37,6 +37,7 @@ class Record {
   std::string text(std::string_view name) {
     const ValuePtr value = find(*map_, name);
     if (!value || value->is_null()) return {};
+    refuse_respelled(*value, name);
     const auto text = as_text(*value);
     if (text && form::kAnything.fits(*text)) return *text;
     complaints_->push_back(
@@ -110,7 +111,15 @@ class Record {
   }
 
  private:
+  void refuse_respelled(const Value& value, std::string_view name) {
+    if (auto complaint = respelling_of(value)) {
+      complaint->what = fmt::format("{} {}", name, complaint->what);
+      complaints_->push_back(*std::move(complaint));
+    }
+  }
+
   void add_word(const Value& item, std::string_view name, std::vector<std::string>& words) {
+    refuse_respelled(item, name);
     const auto word = as_text(item);
     if (word && !word->empty() && form::kAnything.fits(*word)) return words.push_back(*word);
     complaints_->push_back({item.place, fmt::format("{} must be a list of words", name), {}});
@@ -237,6 +246,13 @@ model::Parameters read_parameters(const Value& value, Complaints& complaints) {
       parameters[entry.key] = *text;
   }
   return parameters;
+}
+
+std::optional<Complaint> respelling_of(const Value& value) {
+  if (!value.respelled) return std::nullopt;
+  return Complaint{value.place,
+                   "is text, but YAML reads this as the number " + as_text(value).value_or(""),
+                   "put it into quotes; if it is in use as that number, write the number"};
 }
 
 }  // namespace pgmahout::settings

@@ -19,4 +19,7 @@ namespace pgmahout::settings {
 /// A mapping of configuration parameters; booleans become on and off as PostgreSQL writes them.
 [[nodiscard]] model::Parameters read_parameters(const Value& value, Complaints& complaints);
 
+/// Text must stay as it was written, and YAML reads an unquoted 007 as 7.
+[[nodiscard]] std::optional<Complaint> respelling_of(const Value& value);
+
 }  // namespace pgmahout::settings

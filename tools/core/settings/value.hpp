@@ -43,6 +43,7 @@ struct Value {
   Place place;
   bool vault = false;      ///< the text is an Ansible vault envelope, still encrypted
   bool unsafe = false;     ///< marked !unsafe: braces in it are not references
+  bool respelled = false;  ///< a number that is printed otherwise than it was written, as 007
   std::size_t weight = 1;  ///< number of values in it with all aliases expanded
 
   [[nodiscard]] bool is_null() const { return std::holds_alternative<std::monostate>(data); }

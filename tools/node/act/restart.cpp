@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <utility>
 
 #include "decide/failover_decision.hpp"
 #include "model/json.hpp"
@@ -114,11 +115,16 @@ model::Result<void> check_others_stream(const Context& context, ports::SqlSessio
 }
 
 model::Result<void> check_starts_again(const Context& context) {
-  auto tried = unless_refused(try_start(context));
+  auto tried = try_start(context);
   if (tried) return tried;
-  tried.error().what = "it would not start again: " + tried.error().what;
-  tried.error().hint =
-      "nothing was stopped; correct the inventory, or use ALTER SYSTEM RESET there";
+  auto& error = tried.error();
+  const bool would_fail =
+      std::exchange(error.kind, model::ErrorKind::refused) == model::ErrorKind::refused;
+  error.what.insert(
+      0, would_fail ? "it would not start again: " : "its next start could not be tried: ");
+  error.hint = would_fail
+                   ? "nothing was stopped; correct the inventory, or use ALTER SYSTEM RESET there"
+                   : "nothing was stopped; repair that, and restart again";
   return tried;
 }
 

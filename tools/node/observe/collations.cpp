@@ -108,6 +108,7 @@ model::Result<Collations> ask_collations(ports::Sql& sql, ports::SqlTarget serve
     if (done)
       done = add_collations(
           ask(std::string(has_versions ? "" : kDefaultCollationBefore15) + kUsedCollations), found);
+    if (done) deadline.note_progress();
   }
   if (!done) return std::unexpected(done.error());
   return found;
@@ -133,6 +134,7 @@ model::Result<std::vector<std::string>> ask_lacks(ports::Sql& sql, ports::SqlTar
       lacks.push_back("the locale " + row.at(1).value_or("") + where);
     else if (!done && !is_closed(done.error()))
       return std::unexpected(done.error());
+    deadline.note_progress();
   }
   return lacks;
 }

@@ -154,6 +154,10 @@ void usable_databases(const RuleContext& context) {
     if (std::ranges::contains(kBuiltIn, database.name))
       context.refuse(fmt::format("the database {} exists in every cluster", database.name),
                      "remove it from the list");
+    if (database.name == "pgbouncer" && context.cluster().pooler.wanted)
+      context.refuse(
+          "no client would reach the database pgbouncer: PgBouncer keeps that name for its console",
+          "choose another name, or set pgmahout_pgbouncer to false");
     if (!database.owner.empty() && !is_role(context.cluster(), database.owner))
       context.refuse(fmt::format("{} cannot own the database {}: it is not a role of this cluster",
                                  database.owner, database.name),

@@ -1,6 +1,7 @@
 #include "node/act/ladder/primary_ladder.hpp"
 
 #include "decide/failover_decision.hpp"
+#include "model/logical_slots.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/entrance/doors.hpp"
 #include "node/act/expiring_notes.hpp"
@@ -13,6 +14,7 @@
 #include "node/observe/lost_wal.hpp"
 #include "node/observe/open_work.hpp"
 #include "node/observe/server.hpp"
+#include "node/observe/sql_values.hpp"
 #include "node/observe/unlogged.hpp"
 #include "node/ports/http.hpp"
 
@@ -51,6 +53,8 @@ void PrimaryLadder::poll() {
     open_candidate_.restart();
     return standbys_.restart();
   }
+  if (question.ports.server.probe == model::Probe::absent && serves_its_socket())
+    question.ports.server.probe = model::Probe::fails;
   question.ports.server.limit_to(age.count());
   question.ports.writes.limit_to(age.count());
   question.wal_still_ms = wal_.poll(context_.server.wal_activity(), begun).count();
@@ -96,10 +100,19 @@ bool PrimaryLadder::costs_nothing() const {
   const auto own = local_superuser(bounded);
   const auto is_none = [](const auto& lines) { return lines && lines->empty(); };
   const auto slots = ask_own_server(
-      bounded, {.text = "SELECT FROM pg_replication_slots WHERE slot_type = 'logical'"});
-  return slots && slots->rows.empty() &&
+      bounded, {.text = "SELECT slot_name FROM pg_replication_slots WHERE NOT temporary"});
+  const auto is_of_others = [&](const std::string& name) {
+    return model::is_slot_of_other_program(context_.cluster, name);
+  };
+  return slots && std::ranges::none_of(observe::first_column(*slots), is_of_others) &&
          is_none(observe::ask_open_work(bounded.sql, own, bounded.deadline)) &&
          is_none(observe::ask_unlogged(bounded.sql, own, bounded.deadline));
+}
+
+// Then it is not starting or stopping. PostgreSQL starts without an address that was taken, and
+// never tries it again.
+bool PrimaryLadder::serves_its_socket() const {
+  return ask_own_server(within(context_, kLadderPollTimeout), {.text = "SELECT"}).has_value();
 }
 
 // By its files, because it may admit no login.

@@ -21,6 +21,7 @@ class PrimaryLadder {
  private:
   void leave_damage_behind(decide::PrimaryQuestion question, ports::TimePoint begun);
   [[nodiscard]] bool costs_nothing() const;
+  [[nodiscard]] bool serves_its_socket() const;
   [[nodiscard]] bool runs_as_primary() const;
   void ask_standbys(decide::PrimaryQuestion& question);
   [[nodiscard]] bool lacks_what_it_confirmed(const model::NodeState& standby,
