@@ -4,7 +4,7 @@ import pytest
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
-from harmless import KIND, data_of, has_failed_over, roles, status_forgets, status_says
+from harmless import KIND, data_of, flat, has_failed_over, roles, status_forgets, status_says
 from steps import changed, is_healthy
 
 pytestmark = pytest.mark.cluster(KIND)
@@ -55,7 +55,7 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     cluster.sql(cluster.primary(), "DROP TABLE placed")
     changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])
     is_as_before()
-    assert "old" not in pgmahout(cluster, "status").said.split()
+    assert "keeps its old data" not in flat(pgmahout(cluster, "status"))
 
 
 def test_one_setting_moves_the_wal_to_a_disk_of_its_own(cluster):

@@ -83,4 +83,4 @@ def test_a_delayed_standby_that_receives_nothing_yet_stops_no_primary(cluster):
     upgrade(cluster, "switch", "--yes")
     upgrade(cluster, "finish", "--yes")
     keeps_its_places(cluster, NEW)
-    assert "old" not in pgmahout(cluster, "status").said.split()
+    assert "keeps its old data" not in flat(pgmahout(cluster, "status"))

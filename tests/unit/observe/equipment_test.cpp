@@ -14,7 +14,8 @@ TEST_CASE("a node lists its extensions, its locales and the directories that awa
   for (const char* file : {"extension/postgis.control", "extension/postgis--3.control",
                            "extension/postgis--3.sql", "srv/main/PG_VERSION", "srv/used/file"})
     top.write(file, "");
-  for (const char* folder : {"srv/main/pg_twophase", "srv/main2", "srv/fast disk"})
+  for (const char* folder : {"srv/main/pg_twophase", "srv/wal/archive_status", "srv/wal/summaries",
+                             "srv/main2", "srv/fast disk"})
     std::filesystem::create_directories(top / folder);
   observe::EquipmentPlaces places{.extensions = top / "extension",
                                   .disks = {top / "missing", top / "srv"},

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "node/observe/server.hpp"
 #include "node/observe/sql_values.hpp"
 
@@ -51,8 +53,11 @@ ProbeAnswer failed_with(const model::Error& error) {
     probe = Probe::declined;
   if (probe == Probe::silent) return {probe, "no answer in time"};
   if (is_refused(error)) return {probe, "the connection is refused"};
-  // libpq begins with the address, which the reader knows, and ends with its guesses.
-  const std::string what = error.what.substr(0, error.what.find(" \t"));
+  // libpq begins with the address, which the reader knows, and ends with its guesses. After a
+  // refusal it tries again without TLS, which is refused for that alone.
+  const std::string what = error.what.substr(
+      0, std::min(error.what.find(" \t"),
+                  error.what.find(" connection to server ", error.what.find("failed: "))));
   const auto own = what.rfind("failed: ");
   return {probe, own == std::string::npos ? what : what.substr(own + 8)};
 }

@@ -35,18 +35,19 @@ std::optional<EquipmentNames> extensions_in(const std::string& folder, ports::Sh
   return names;
 }
 
-// A tablespace begins as an empty directory of the server's user. A data directory has empty
-// directories too, which differ from node to node.
+// A tablespace begins as an empty directory of the server's user. The directories of data and of
+// WAL have empty directories too, which differ from node to node.
 std::optional<EquipmentNames> empty_directories(const EquipmentPlaces& places, ports::Shell& shell,
                                                 const ports::Deadline& deadline) {
   EquipmentNames argv{"find", "-H"};
   argv.append_range(places.disks);
-  argv.insert(argv.end(), {"-maxdepth", "3", "(", "-name", "PG_VERSION", "-o", "-type", "d",
-                           "-user", places.owner, "-empty", ")", "-print0"});
+  argv.insert(argv.end(),
+              {"-maxdepth", "3", "(", "-name", "PG_VERSION", "-o", "-name", "archive_status", "-o",
+               "-type", "d", "-user", places.owner, "-empty", ")", "-print0"});
   auto paths = listed_by(std::move(argv), '\0', shell, deadline);
   if (!paths) return std::nullopt;
   for (const std::filesystem::path path : EquipmentNames(*paths)) {
-    if (path.filename() != "PG_VERSION") continue;
+    if (path.filename() != "PG_VERSION" && path.filename() != "archive_status") continue;
     const std::string data = path.parent_path().string() + "/";
     std::erase_if(*paths, [&](const std::string& each) { return each.starts_with(data); });
   }

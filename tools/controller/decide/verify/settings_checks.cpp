@@ -38,7 +38,10 @@ void judge_live(const std::string& name, const std::string& rendered,
   if (server_chooses(name, rendered) || hidden_by_session(live)) return;
   if (same_postgresql_value(rendered, live) || same_canonical(name, rendered, live)) return;
   const bool has_unit = live.value.find_first_not_of("-.0123456789") != std::string::npos;
-  std::string text = name + " is " + shown_value(name, live.value) + (has_unit ? "" : live.unit) +
+  // The unit of pages is "8kB".
+  const std::string unit =
+      live.unit.find_first_of("123456789") == 0 ? " * " + live.unit : live.unit;
+  std::string text = name + " is " + shown_value(name, live.value) + (has_unit ? "" : unit) +
                      ", the file says " + shown_value(name, rendered);
   text += live.pending_restart ? "; waits for a restart" : "; set by " + live.source;
   if (!live.source_file.empty()) text += " " + live.source_file;
@@ -156,10 +159,11 @@ Outcome judge_replication_logins(const Situation& situation) {
 
 constexpr auto kSettingsChecks = std::to_array<Rule>({
     {"postgresql.settings", "PostgreSQL runs with the rendered postgresql.conf",
-     "ALTER SYSTEM RESET the parameter, or change the inventory and run site.yml",
+     "pgmahout restart, if it waits for that; else ALTER SYSTEM RESET the parameter, or change the "
+     "inventory and run site.yml",
      judge_postgresql_settings},
     {"postgresql.pending_restart", "no parameter waits for a restart",
-     "run site.yml: it restarts standbys first, one at a time", judge_pending_restart},
+     "pgmahout restart: it restarts standbys first, one at a time", judge_pending_restart},
     {"postgresql.auto_conf", "ALTER SYSTEM holds only replication state",
      "move the value to pgmahout_postgresql_settings, then ALTER SYSTEM RESET it",
      judge_auto_parameters},
