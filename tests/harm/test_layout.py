@@ -4,7 +4,7 @@ import pytest
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
-from harmless import KIND, data_of, flat, has_failed_over, roles, status_forgets, status_says
+from harmless import KIND, answers, data_of, flat, has_failed_over, roles, status_forgets, status_says
 from steps import changed, is_healthy
 
 pytestmark = pytest.mark.cluster(KIND)
@@ -50,6 +50,9 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     cluster.lab("kill", standbys[0])
     has_failed_over(cluster, standbys[0])
     cluster.lab("boot", standbys[0])
+    is_as_before()
+    cluster.on(standbys[0], "sh", "-c", f"rm -rf {data_of(cluster, standbys[0])}/* || :")
+    assert wait_for(lambda: answers(cluster, standbys[0], "SELECT 1") and places(cluster, standbys[0]), HANGS)
     is_as_before()
     assert pgmahout(cluster, "backup", "mark", "placed").code == 0
     cluster.sql(cluster.primary(), "DROP TABLE placed")

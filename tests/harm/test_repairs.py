@@ -1,6 +1,7 @@
 """A repair is tried only where it can help, and the cluster takes the steps that a person would."""
 
 import sys
+import time
 from contextlib import contextmanager
 
 import pytest
@@ -13,6 +14,8 @@ from steps import ask, console, is_healthy
 pytestmark = pytest.mark.cluster(KIND)
 # The ladders take their last step within this time.
 LADDERS = 60
+# They forget earlier repairs of a standby that was well for this long.
+WELL = 25
 LEAK = """
 import sys, time, psycopg
 held = []
@@ -115,11 +118,13 @@ def test_no_copy_for_a_port_that_is_taken(cluster):
 
 
 def test_a_standby_that_has_started_without_its_address_gets_it(cluster):
-    _, standby, _ = roles(cluster)
+    primary, standby, _ = roles(cluster)
+    time.sleep(WELL)
     before = postmaster(cluster, standby)
     with service(cluster, standby, "python3", "-c", SQUAT.replace("AF_INET6", "AF_INET")):
         cluster.on(standby, "kill", "-QUIT", before)
         assert wait_for(lambda: postmaster(cluster, standby) != before and answers(cluster, standby, "SELECT 1"), HANGS)
+    assert wait_for(lambda: "accepting" in cluster.try_on(primary, "pg_isready", "-h", cluster.node(standby).address), HANGS, 2)
     is_healthy(cluster)
 
 

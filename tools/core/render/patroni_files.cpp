@@ -65,7 +65,9 @@ json patroni_server(const Subject& subject) {
           {"parameters", {{"unix_socket_directories", layout.postgresql_socket}}},
           {"authentication",
            {{"superuser", {{"username", model::kNodeRole}}}, {"replication", replication}}},
-          {"basebackup", {{"checkpoint", "fast"}}},
+          // Patroni's own copy would lose the node's places for WAL and tablespaces.
+          {"create_replica_methods", json::array({"pgmahout"})},
+          {"pgmahout", {{"command", layout.libexec + "/guard copy"}, {"no_params", true}}},
           {"before_stop", layout.libexec + "/guard stopping"},
           {"pre_promote", layout.libexec + "/guard promotion"}};
 }

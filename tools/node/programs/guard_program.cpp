@@ -3,9 +3,12 @@
 #include <stop_token>
 #include <string_view>
 
+#include "decide/present_primary.hpp"
 #include "health_port.hpp"
 #include "model/stack.hpp"
 #include "node/act/alone/alone_keeper.hpp"
+#include "node/act/ask_nodes.hpp"
+#include "node/act/clone/clone.hpp"
 #include "node/act/configuration/last_good.hpp"
 #include "node/act/entrance/entrance_keeper.hpp"
 #include "node/act/entrance/own_door.hpp"
@@ -16,6 +19,7 @@
 #include "node/act/ladder/ladders.hpp"
 #include "node/act/login_keeper.hpp"
 #include "node/act/manager.hpp"
+#include "node/act/patroni/crashed_primary.hpp"
 #include "node/act/patroni/promotion.hpp"
 #include "node/act/patroni/service.hpp"
 #include "node/act/pause.hpp"
@@ -143,7 +147,22 @@ model::Result<void> start_for_patroni(const act::Context& context) {
   if (!allowed) return allowed;
   arrange_storage(context);
   choose_configuration(context);
+  if (const auto done = act::patroni::end_locks_of_crashed_primary(context); !done)
+    context.log.error("its crash recovery has failed: {}", to_string(done.error()));
   return {};
+}
+
+// Patroni asks for it when it finds the data directory empty.
+model::Result<void> copy_for_patroni(const act::Context& context) {
+  constexpr std::chrono::minutes kCopyStandstill{10};
+  const auto seen = act::poll_servers(context);
+  const auto* primary = decide::present_primary(seen, context.cluster.replication, context.self.id);
+  if (primary == nullptr)
+    return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
+                                        .what = "there is no primary to copy from"});
+  return model::without_value(act::clone::run(
+      act::within(context, kCopyStandstill),
+      {.primary = context.cluster.at(primary->id), .spares_link = true, .manager_waits = true}));
 }
 
 // The role shows what this prints.
@@ -166,13 +185,14 @@ struct Verb {
 
 // "gate" is what systemd runs before PostgreSQL; "watch" and "heal" are services, and the roles run
 // "logins", "reboot-reason" and "restart PRIMARY". The others are for Patroni and its unit.
-constexpr std::array<Verb, 11> kVerbs{{{"gate", pass_gates},
+constexpr std::array<Verb, 12> kVerbs{{{"gate", pass_gates},
                                        {"promotion", act::patroni::pass_promotion_gate},
                                        {"stopping", act::patroni::stop_for_switchover},
                                        {"starting", start_for_patroni},
                                        {"started", act::patroni::await_server},
                                        {"restart", act::patroni::restart_server},
                                        {"reload", act::patroni::reload_service},
+                                       {"copy", copy_for_patroni},
                                        {"watch", watch},
                                        {"heal", heal},
                                        {"logins", put_back_logins},
@@ -188,7 +208,7 @@ model::Result<void> run(const act::Context& context, const std::vector<std::stri
       .kind = model::ErrorKind::usage,
       .what = "unknown command: " + arguments.front(),
       .hint = "the commands are gate, watch, heal, logins, reboot-reason and leave; with "
-              "Patroni also promotion, stopping, starting, started, restart and reload"});
+              "Patroni also promotion, stopping, starting, started, restart, reload and copy"});
 }
 
 }  // namespace

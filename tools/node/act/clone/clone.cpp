@@ -123,8 +123,9 @@ model::Result<std::uint64_t> copy(const Context& context, const Request& request
   std::ignore = own_places(context);
   if (action == decide::CloneAction::stop_and_copy)
     return stop_and_copy(context, request, workplace, *earlier);
-  if (auto done = context.server.keep_down(context.deadline); !done)
-    return std::unexpected(done.error());
+  if (!request.manager_waits)
+    if (auto done = context.server.keep_down(context.deadline); !done)
+      return std::unexpected(done.error());
   if (auto done = make_way(context, request, workplace); !done)
     return std::unexpected(done.error());
   return copy_from(context, request, workplace, *earlier);

@@ -20,6 +20,7 @@ struct Request {
   bool keeps_old = false;      ///< set the old data directory aside, even if it can be read
   bool discard_first = false;  ///< delete the old data before the copy, unless they are in doubt
   bool spares_link = false;    ///< choose max_rate so that commits keep their share of the link
+  bool manager_waits = false;  ///< Patroni has asked for it, and starts no server meanwhile
   OnProgress on_progress;
 };
 

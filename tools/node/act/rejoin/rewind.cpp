@@ -57,21 +57,6 @@ model::Result<void> disown_lock_file(const Context& context) {
                            kNoProcess + lock.substr(lock.find('\n')));
 }
 
-// Single-user mode refuses standby mode. The fence record prevents any other start while
-// standby.signal is removed.
-model::Result<void> recover(const Context& context) {
-  context.log.info("the server was not shut down cleanly: running crash recovery first");
-  if (auto done = disown_lock_file(context); !done) return done;
-  if (auto done = context.server.set_standby_signal(false); !done) return done;
-  const auto done = run_long_program(context, command_of(context, recovery_argv(context)));
-  if (auto back = context.server.set_standby_signal(true); !back) return back;
-  if (done) return {};
-  // Recovery comes before the login, so it is complete even if template1 was dropped.
-  const auto control = context.server.control_data(context.deadline);
-  if (control && control->consistent) return {};
-  return std::unexpected(done.error());
-}
-
 std::string filter_of(const Context& context) {
   return context.layout.libexec + "/rewind_filter.so";
 }
@@ -191,6 +176,20 @@ model::Error nothing_to_rewind(const RejoinState& observed) {
 
 }  // namespace
 
+// Single-user mode refuses standby mode.
+model::Result<void> recover_from_crash(const Context& context) {
+  context.log.info("the server was not shut down cleanly: running crash recovery first");
+  if (auto done = disown_lock_file(context); !done) return done;
+  if (auto done = context.server.set_standby_signal(false); !done) return done;
+  const auto done = run_long_program(context, command_of(context, recovery_argv(context)));
+  if (auto back = context.server.set_standby_signal(true); !back) return back;
+  if (done) return {};
+  // Recovery comes before the login, so it is complete even if template1 was dropped.
+  const auto control = context.server.control_data(context.deadline);
+  if (control && control->consistent) return {};
+  return std::unexpected(done.error());
+}
+
 model::Result<void> rewind(const Context& context, const model::Node& primary,
                            const RejoinState& observed, const Lost& lost) {
   if (!has_filter(context) && context.store.read(model::kUpgradeRecord).value_or(std::nullopt))
@@ -199,7 +198,7 @@ model::Result<void> rewind(const Context& context, const model::Node& primary,
                      .hint = "the node must be cloned again"});
   if (auto done = await_checkpoint(context, primary); !done) return done;
   if (!observed.facts.control->consistent)
-    if (auto done = recover(context); !done) return done;
+    if (auto done = recover_from_crash(context); !done) return done;
   const auto needed = rehearse(context, primary, observed);
   if (!needed) return std::unexpected(needed.error());
   if (*needed) return rewind_for_good(context, primary, lost);

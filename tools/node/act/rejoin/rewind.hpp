@@ -12,4 +12,8 @@ namespace pgmahout::act::rejoin {
 [[nodiscard]] model::Result<void> rewind(const Context& context, const model::Node& primary,
                                          const RejoinState& observed, const Lost& lost);
 
+/// Lets a crashed primary recover without admitting anybody, and leaves it with standby.signal.
+/// That file is away meanwhile, so the caller must keep any other start out.
+[[nodiscard]] model::Result<void> recover_from_crash(const Context& context);
+
 }  // namespace pgmahout::act::rejoin
