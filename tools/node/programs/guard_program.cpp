@@ -160,9 +160,11 @@ model::Result<void> copy_for_patroni(const act::Context& context) {
   if (primary == nullptr)
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "there is no primary to copy from"});
-  return model::without_value(act::clone::run(
-      act::within(context, kCopyStandstill),
-      {.primary = context.cluster.at(primary->id), .spares_link = true, .manager_waits = true}));
+  return model::without_value(act::clone::run(act::within(context, kCopyStandstill),
+                                              {.primary = context.cluster.at(primary->id),
+                                               .spares_link = true,
+                                               .manager_waits = true,
+                                               .on_progress = [](const auto& /*progress*/) {}}));
 }
 
 // The role shows what this prints.
