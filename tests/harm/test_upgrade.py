@@ -17,7 +17,8 @@ pgmahout_monitoring: "off"
 pgmahout_postgresql_wal_directory: {WAL}
 pgmahout_tablespaces: [/srv/fast/ts]
 """
-pytestmark = pytest.mark.cluster(kinds.Kind(lambda: InitialCluster(settings=kinds.BACKUPS + SETTINGS), kinds.deploy, "placed"))
+pytestmark = pytest.mark.cluster(kinds.Kind(lambda: InitialCluster(settings=kinds.BACKUPS + SETTINGS), kinds.deploy_with_backups,
+                                            "placed"))
 
 
 def keeps_its_places(cluster, version):

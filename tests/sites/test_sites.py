@@ -71,7 +71,8 @@ def test_it_serves_reads_and_costs_the_source_nothing(cluster):
 
 
 def test_a_site_that_lacks_a_locale_does_not_take_over(cluster):
-    north.everywhere(lambda host: north.on(host, "localedef", "-i", "de_DE", "-f", "UTF-8", "de_DE.UTF-8"), north.servers)
+    north.everywhere(lambda host: north.on(host, "localedef", "--no-archive", "-i", "de_DE", "-f", "UTF-8", "de_DE.UTF-8"),
+                     north.servers)
     north.sql(north.primary(), "CREATE DATABASE de TEMPLATE template0 LOCALE_PROVIDER libc LOCALE 'de_DE.UTF-8'")
     lacking = "the locale de_DE.UTF-8 of the database de"
     assert wait_for(lambda: lacking in " ".join(pgmahout(south, "status").said.split()), HANGS, 2)
