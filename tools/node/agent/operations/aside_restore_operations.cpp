@@ -44,7 +44,17 @@ using UseOfEarlierData = std::function<model::Result<void>(const act::Context&, 
 // Returns the time of the last restored commit.
 model::Result<std::string> with_earlier_data(const act::AsideOrder& order, const Session& session,
                                              const UseOfEarlierData& use) {
-  const auto alone = act::take_scratch(session.context);
+  constexpr ports::Duration kScratchPoll{500};
+  model::Result<ports::FileDescriptor> alone;
+  const auto has_its_turn = [&] {
+    alone = act::take_scratch(session.context);
+    return alone || alone.error().kind != model::ErrorKind::refused;
+  };
+  // A test restore begins by itself, as after the first backup.
+  if (!has_its_turn()) {
+    order.on_step("waiting for another restore here, such as the test of the backups");
+    std::ignore = ports::wait_until(has_its_turn, session.context.deadline, kScratchPoll);
+  }
   if (!alone) return std::unexpected(alone.error());
   auto place = act::backups_of(session.context);
   const auto version = act::VersionOfBackups::find(session.context, place, order.lost);
