@@ -47,6 +47,8 @@ model::Result<std::string> with_earlier_data(const act::AsideOrder& order, const
   constexpr ports::Duration kScratchPoll{500};
   model::Result<ports::FileDescriptor> alone;
   const auto has_its_turn = [&] {
+    // The other restore may take hours, and has its own limit on standing still.
+    session.context.deadline.note_progress();
     alone = act::take_scratch(session.context);
     return alone || alone.error().kind != model::ErrorKind::refused;
   };
