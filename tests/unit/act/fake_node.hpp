@@ -36,6 +36,9 @@ class FakeNode {
 
   /// The context for an operation on this node.
   [[nodiscard]] pgmahout::act::Context context() {
+    return context(pgmahout::act::manager_of(cluster));
+  }
+  [[nodiscard]] pgmahout::act::Context context(const pgmahout::act::Manager& manager) {
     return {.cluster = cluster,
             .self = cluster.nodes.at(self),
             .layout = layout,
@@ -47,7 +50,7 @@ class FakeNode {
             .addresses = addresses,
             .store = store,
             .runner = runner,
-            .manager = pgmahout::act::manager_of(cluster),
+            .manager = manager,
             .deadline = {clock, std::chrono::hours(24)},
             .log = log};
   }
@@ -254,6 +257,7 @@ class FakeNode {
     bool frozen = false;               ///< it follows no primary
     bool in_turn = false;              ///< a failover holds its lock
     bool elected = false;              ///< a failover began its timeline
+    std::map<std::string, int> slow;   ///< by node: so many of the next logins time out
     std::set<std::string> starting;    ///< nodes that turn every login away
     std::set<std::string> hanging;     ///< nodes that report a hanging disk
     std::set<std::string> locked_out;  ///< roles whose logins fail
@@ -321,7 +325,7 @@ class FakeNode {
       if (target.port == kPgpoolPort && !sessions_end.empty())
         return std::unexpected(pgmahout::model::Error{.what = sessions_end});
       if (target.is_pooler && pooler_fails) return std::unexpected(*pooler_fails);
-      if (silent)
+      if (silent || slow[target.node]-- > 0)
         return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer,
                                                       .what = "PostgreSQL did not answer in time"});
       if (starting.contains(target.node))

@@ -53,6 +53,29 @@ TEST_CASE("a switchover from a node that is no longer primary is refused") {
   CHECK_FALSE(node.told_pgpool());
 }
 
+TEST_CASE("a primary that is slow to answer is not called gone") {
+  Leading node;
+  node.sql.slow["n0"] = 3;
+  CHECK(node.switch_over().error().what.contains("cannot be stopped"));
+}
+
+TEST_CASE("a new primary that is slow to answer counts, and the history has it") {
+  Leading node;
+  auto manager = act::manager_of(node.cluster);
+  manager.hand_over = [](const act::Context& context, const model::Node& /*from*/,
+                         const model::Node* /*to*/, const act::OnStep& /*on_step*/) {
+    auto& servers = dynamic_cast<FakeNode::Sql&>(context.sql);
+    servers.standbys = {"n0", "n2"};
+    servers.slow["n1"] = 3;
+    return act::Manager::Done{};
+  };
+  const auto done = act::switch_over(node.context(manager), node.cluster.nodes[0],
+                                     &node.cluster.nodes[1], [](const auto&) {});
+  // These standbys never stream.
+  CHECK(done.error().what == "n1 is primary, but n0 is not back in the cluster yet");
+  CHECK(node.store.records["journal.jsonl"].contains("\"began\":1"));
+}
+
 TEST_CASE("the old primary makes a checkpoint before clients have to wait") {
   Leading node;
   CHECK_FALSE(node.switch_over());

@@ -1,5 +1,8 @@
 #include "node/act/ask_nodes.hpp"
 
+#include <algorithm>
+
+#include "decide/present_primary.hpp"
 #include "model/json.hpp"
 #include "node/act/network/lost_hosts.hpp"
 #include "node/act/witness_state.hpp"
@@ -79,6 +82,24 @@ model::Observation poll_servers(const Context& context, ports::Duration patience
     return poll_server(context, node,
                        silent.contains(node.id) ? std::min(kLostHostTimeout, patience) : patience);
   })};
+}
+
+model::Observation poll_for_primary(const Context& context, int lost_id) {
+  constexpr ports::Duration kSlowPrimaryTimeout{20000};
+  constexpr ports::Duration kSlowPrimaryPoll{200};
+  const auto is_slow = [&](const model::NodeState& node) {
+    return node.id != lost_id && node.may_lead && node.silence &&
+           node.silence->kind == model::ErrorKind::no_answer;
+  };
+  model::Observation seen;
+  const auto is_known = [&] {
+    seen = poll_servers(context);
+    return decide::present_primary(seen, context.cluster.replication, lost_id) != nullptr ||
+           std::ranges::none_of(seen.nodes, is_slow);
+  };
+  std::ignore =
+      ports::wait_until(is_known, context.deadline.within(kSlowPrimaryTimeout), kSlowPrimaryPoll);
+  return seen;
 }
 
 model::NodeState ask_through_agent(const Context& context, const model::Node& node,

@@ -42,6 +42,10 @@ namespace pgmahout::act {
                                               ports::Duration patience = ports::Duration{2000},
                                               const std::set<int>& silent = {});
 
+/// Polls until it sees a primary other than `lost_id`, for some seconds while a server gives no
+/// answer in time. A busy server is often slow right after a checkpoint or its promotion.
+[[nodiscard]] model::Observation poll_for_primary(const Context& context, int lost_id = -1);
+
 /// Asks another node's agent about its server, which may run or not. Neither `server` nor `stopped`
 /// is set if the agent does not answer in time, or if the answer is malformed.
 [[nodiscard]] model::NodeState ask_through_agent(const Context& context, const model::Node& node,
@@ -54,8 +58,7 @@ namespace pgmahout::act {
                                                                      ports::Duration patience);
 
 /// Asks another node's agent for the newest timeline in its data directory. A server that is
-/// starting cannot tell it. Timeline 0 if the agent does not answer, or is too old for the
-/// question.
+/// starting cannot tell it. Timeline 0 if the agent does not answer.
 [[nodiscard]] model::Timeline ask_timeline(const Context& context, const model::Node& node,
                                            ports::Duration patience);
 

@@ -36,8 +36,8 @@ class Switchover {
       : context_(context), from_(from), on_step_(on_step) {}
 
   [[nodiscard]] model::Result<void> shorten_stop() const;
-  [[nodiscard]] model::Result<const model::Node*> replace(const model::Node* to,
-                                                          bool end_transactions) const;
+  [[nodiscard]] model::Result<model::NodeState> replace(const model::Node* to,
+                                                        bool end_transactions) const;
   [[nodiscard]] model::Result<void> wait_until_all_stream(const model::Node& primary) const;
 
  private:
@@ -82,22 +82,22 @@ model::Result<void> Switchover::shorten_stop() const {
   return {};
 }
 
-model::Result<const model::Node*> Switchover::replace(const model::Node* to,
-                                                      bool end_transactions) const {
+model::Result<model::NodeState> Switchover::replace(const model::Node* to,
+                                                    bool end_transactions) const {
   const auto done = with_clients_held(context_, from_, end_transactions, [&] {
     if (context_.cluster.pooler.wanted) report_step("PgBouncer holds its clients back");
     return context_.manager.hand_over(within(context_, kHandOverTimeout), from_, to,
                                       [&](const std::string& step) { report_step(step); });
   });
   if (!done) return std::unexpected(done.error());
-  const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
+  const auto seen = poll_for_primary(context_, from_.id);
   const auto* found = decide::present_primary(seen, context_.cluster.replication, from_.id);
-  if (found == nullptr || found->id == from_.id)
+  if (found == nullptr)
     return std::unexpected(model::Error{.kind = model::ErrorKind::failed,
                                         .what = "no node replaced " + from_.name,
                                         .hint = "see pgmahout status"});
   report_step(found->name + " is primary");
-  return context_.cluster.find(found->name);
+  return *found;
 }
 
 bool Switchover::is_streaming(const model::Node& node, const model::Node& primary,
@@ -151,7 +151,7 @@ model::Result<void> may_begin(const Context& context, const model::Node& from) {
     return std::unexpected(model::Error{.kind = model::ErrorKind::refused,
                                         .what = "automatic failover is paused",
                                         .hint = "run pgmahout resume first"});
-  return decide::may_step_down(from.name, poll_servers(context), context.cluster.replication);
+  return decide::may_step_down(from.name, poll_for_primary(context), context.cluster.replication);
 }
 
 }  // namespace
@@ -172,15 +172,15 @@ model::Result<const model::Node*> switch_over(const Context& context, const mode
   Journal journal(context, "switchover");
   journal.note({{"from", from.name}, {"to", to == nullptr ? "" : to->name}});
   const auto held = context.deadline.clock().now();
-  const auto primary = switchover.replace(to, wishes.end_transactions);
-  if (!primary) return primary;
-  if (const auto state = ask_server(context, **primary, kSwitchoverQueryTimeout))
-    journal.note({{"began", state->timeline.number},
-                  {"asked_by", wishes.asked_by},
-                  {"gap_ms", context.deadline.clock().since(held).count()}});
-  if (auto done = switchover.wait_until_all_stream(**primary); !done)
+  const auto promoted = switchover.replace(to, wishes.end_transactions);
+  if (!promoted) return std::unexpected(promoted.error());
+  journal.note({{"began", promoted->server->timeline.number},
+                {"asked_by", wishes.asked_by},
+                {"gap_ms", context.deadline.clock().since(held).count()}});
+  const auto& primary = context.cluster.at(promoted->id);
+  if (auto done = switchover.wait_until_all_stream(primary); !done)
     return std::unexpected(done.error());
-  return primary;
+  return &primary;
 }
 
 }  // namespace pgmahout::act

@@ -492,7 +492,7 @@ model::Result<ManualFailoverOutcome> failover_by_hand(const Context& context,
                                                       const ManualFailover& wanted) {
   const auto before = last_change(context);
   if (auto done = run_manual_failover(context, wanted); !done) return std::unexpected(done.error());
-  const auto seen = poll_servers(context);
+  const auto seen = poll_for_primary(context, wanted.lost.id);
   const auto* primary = decide::present_primary(seen, context.cluster.replication, wanted.lost.id);
   if (primary == nullptr)
     return std::unexpected(model::Error{

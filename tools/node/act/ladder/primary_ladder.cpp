@@ -112,7 +112,7 @@ bool PrimaryLadder::costs_nothing() const {
 // Then it is not starting or stopping. PostgreSQL starts without an address that was taken, and
 // never tries it again.
 bool PrimaryLadder::serves_its_socket() const {
-  return ask_own_server(within(context_, kLadderPollTimeout), {.text = "SELECT"}).has_value();
+  return ask_own_server(within(context_, kLadderPollTimeout), {.text = "SELECT 1"}).has_value();
 }
 
 // By its files, because it may admit no login.
