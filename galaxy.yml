@@ -2,7 +2,7 @@
 # The same roles and playbooks as in a checkout, by their names: ansible-playbook pgmahout.cluster.site -i INVENTORY
 namespace: pgmahout
 name: cluster
-version: 0.4.0
+version: 0.5.0
 readme: README.md
 authors: [the pgmahout maintainers]
 description: PostgreSQL high availability for people with three machines

@@ -44,17 +44,12 @@ set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_RECOMMENDS "ansible (>= 7.7), openssh-client, postgresql-client")
 # On a machine that is both controller and node, the controller's command wins, because it must match the playbooks.
 set(CPACK_DEBIAN_CONTROLLER_PACKAGE_REPLACES pgmahout-node)
-set(CPACK_DEBIAN_CONTROLLER_PACKAGE_CONTROL_EXTRA
-  "${CMAKE_CURRENT_LIST_DIR}/controller/preinst;${CMAKE_CURRENT_LIST_DIR}/controller/prerm")
+set(CPACK_DEBIAN_CONTROLLER_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_LIST_DIR}/controller/prerm)
 set(CPACK_DEBIAN_NODE_PACKAGE_RECOMMENDS logrotate)
-# Conflicts plus Replaces lets dpkg swap out the old package without a moment in which a file is missing.
-set(CPACK_DEBIAN_NODE_PACKAGE_CONFLICTS "pgmahout (<< 0.1.0-2)")
-set(CPACK_DEBIAN_NODE_PACKAGE_REPLACES "pgmahout (<< 0.1.0-2)")
 set(CPACK_DEBIAN_NODE_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_LIST_DIR}/node/conffiles)
 
 set(CPACK_RPM_PACKAGE_RELEASE 2)
 set(CPACK_RPM_NODE_PACKAGE_NAME pgmahout-node)
-set(CPACK_RPM_NODE_PACKAGE_OBSOLETES "pgmahout < 0.1.0-2")
 set(CPACK_RPM_NODE_USER_FILELIST "%config(noreplace) /etc/logrotate.d/pgmahout")
 # Only Debian's libcurl gives its symbols a version. EL's has the same ones without.
 set(CPACK_RPM_SPEC_MORE_DEFINE "%define __requires_exclude CURL_OPENSSL")

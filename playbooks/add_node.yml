@@ -9,7 +9,7 @@
     __machines_words: [--node, "{{ node | default('') }}"]
 
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Connected clients
   ansible.builtin.import_playbook: parts/clients.yml
@@ -34,65 +34,65 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: System
-  ansible.builtin.import_playbook: system.yml
+  ansible.builtin.import_playbook: parts/system.yml
 
 - name: Packages
-  ansible.builtin.import_playbook: packages.yml
+  ansible.builtin.import_playbook: parts/packages.yml
 
 - name: Firewall
-  ansible.builtin.import_playbook: firewall.yml
+  ansible.builtin.import_playbook: parts/firewall.yml
 
 - name: SSH trust between the nodes
-  ansible.builtin.import_playbook: ssh_trust.yml
+  ansible.builtin.import_playbook: parts/ssh_trust.yml
 
 - name: Passwords
-  ansible.builtin.import_playbook: passwords.yml
+  ansible.builtin.import_playbook: parts/passwords.yml
 
 - name: The pgmahout package, and the cluster description for the new node
-  ansible.builtin.import_playbook: tools.yml
+  ansible.builtin.import_playbook: parts/tools.yml
   vars:
     pgmahout_described: ["{{ node }}"]
 
 - name: The etcd cluster
-  ansible.builtin.import_playbook: etcd.yml
+  ansible.builtin.import_playbook: parts/etcd.yml
 
 - name: PostgreSQL, with access rules for the new node
-  ansible.builtin.import_playbook: postgresql_primary.yml
+  ansible.builtin.import_playbook: parts/postgresql_primary.yml
 
 - name: The new standby
-  ansible.builtin.import_playbook: standbys.yml
+  ansible.builtin.import_playbook: parts/standbys.yml
 
 - name: Cluster description for the standbys
-  ansible.builtin.import_playbook: description.yml
+  ansible.builtin.import_playbook: parts/description.yml
   vars:
     pgmahout_described: "{{ groups['postgres'] | difference([cluster_state_primary]) }}"
 
 - name: Cluster description for the primary
-  ansible.builtin.import_playbook: description.yml
+  ansible.builtin.import_playbook: parts/description.yml
 
 - name: The pgmahout services
-  ansible.builtin.import_playbook: guard.yml
+  ansible.builtin.import_playbook: parts/guard.yml
 
 - name: Pgpool-II
-  ansible.builtin.import_playbook: pgpool.yml
+  ansible.builtin.import_playbook: parts/pgpool.yml
 
 - name: PgBouncer
   ansible.builtin.import_playbook: parts/pgbouncer.yml
 
 - name: HAProxy
-  ansible.builtin.import_playbook: haproxy.yml
+  ansible.builtin.import_playbook: parts/haproxy.yml
 
 - name: Backups
-  ansible.builtin.import_playbook: backup.yml
+  ansible.builtin.import_playbook: parts/backup.yml
 
 - name: Monitoring
-  ansible.builtin.import_playbook: monitoring.yml
+  ansible.builtin.import_playbook: parts/monitoring.yml
 
 - name: Restart the primary if a parameter needs it
-  ansible.builtin.import_playbook: restart_waiting.yml
+  ansible.builtin.import_playbook: parts/restart_waiting.yml
 
 - name: Make the files last
   ansible.builtin.import_playbook: parts/flush.yml
 
 - name: Verify
-  ansible.builtin.import_playbook: proof.yml
+  ansible.builtin.import_playbook: parts/proof.yml

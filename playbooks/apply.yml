@@ -3,7 +3,7 @@
 #   ansible-playbook -i INVENTORY playbooks/apply.yml [-e pgmahout_restart_primary=true] [--check --diff]
 # "pgmahout apply" runs this. It refuses other changes, which need site.yml.
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Connected clients
   ansible.builtin.import_playbook: parts/clients.yml
@@ -22,30 +22,30 @@
         cluster_state_cluster: "{{ cluster_facts_result.msg.cluster }}"
 
 - name: Packages
-  ansible.builtin.import_playbook: packages.yml
+  ansible.builtin.import_playbook: parts/packages.yml
   when: cluster_facts_further_packages | difference(cluster_state_probe.packages | list) | length > 0
 
 # It admits the networks of the access rules.
 - name: Firewall
-  ansible.builtin.import_playbook: firewall.yml
+  ansible.builtin.import_playbook: parts/firewall.yml
 
 - name: Passwords
-  ansible.builtin.import_playbook: passwords.yml
+  ansible.builtin.import_playbook: parts/passwords.yml
 
 - name: Cluster description
-  ansible.builtin.import_playbook: description.yml
+  ansible.builtin.import_playbook: parts/description.yml
 
 - name: PostgreSQL
-  ansible.builtin.import_playbook: postgresql_primary.yml
+  ansible.builtin.import_playbook: parts/postgresql_primary.yml
 
 - name: Pgpool-II
-  ansible.builtin.import_playbook: pgpool.yml
+  ansible.builtin.import_playbook: parts/pgpool.yml
 
 - name: PgBouncer
   ansible.builtin.import_playbook: parts/pgbouncer.yml
 
 - name: HAProxy
-  ansible.builtin.import_playbook: haproxy.yml
+  ansible.builtin.import_playbook: parts/haproxy.yml
 
 - name: Make the files last
   ansible.builtin.import_playbook: parts/flush.yml

@@ -3,7 +3,7 @@
 #   ansible-playbook -i INVENTORY playbooks/convert.yml [-e confirm=patroni] [--check]
 # It shows its steps first. A second run resumes the conversion, or reverts it if pgmahout_stack was set back.
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
   vars:
     pgmahout_converting: true
 
@@ -43,18 +43,18 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Packages
-  ansible.builtin.import_playbook: packages.yml
+  ansible.builtin.import_playbook: parts/packages.yml
   when: not ansible_check_mode
 
 # Once the conversion has begun, the ports of both stacks are open, and a description may no longer name the old ones.
 - name: Firewall, for both stacks
-  ansible.builtin.import_playbook: firewall.yml
+  ansible.builtin.import_playbook: parts/firewall.yml
   when:
     - not ansible_check_mode
     - "'/etc/pgmahout/converting' not in cluster_state_probe.files"
 
 - name: The etcd cluster
-  ansible.builtin.import_playbook: etcd.yml
+  ansible.builtin.import_playbook: parts/etcd.yml
   when: not ansible_check_mode
 
 - name: Start the conversion
@@ -72,7 +72,7 @@
 
 # With the stack pgpool the guards release the virtual IP unless Pgpool-II runs, so they get that description last.
 - name: The pgmahout package, and the cluster description if the new stack is Patroni
-  ansible.builtin.import_playbook: tools.yml
+  ansible.builtin.import_playbook: parts/tools.yml
   vars:
     pgmahout_described: "{{ [] if cluster_facts_stack == 'patroni' else ['nobody'] }}"
   when: not ansible_check_mode
@@ -91,11 +91,11 @@
       when: not ansible_check_mode
 
 - name: Pgpool-II
-  ansible.builtin.import_playbook: pgpool.yml
+  ansible.builtin.import_playbook: parts/pgpool.yml
   when: not ansible_check_mode
 
 - name: Cluster description
-  ansible.builtin.import_playbook: description.yml
+  ansible.builtin.import_playbook: parts/description.yml
   when: not ansible_check_mode
 
 - name: Convert the primary

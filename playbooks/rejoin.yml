@@ -1,7 +1,7 @@
 ---
 # ansible-playbook -i INVENTORY playbooks/rejoin.yml -e node=postgres1
 - name: Node settings
-  ansible.builtin.import_playbook: settings.yml
+  ansible.builtin.import_playbook: parts/settings.yml
 
 - name: Rejoin
   hosts: localhost

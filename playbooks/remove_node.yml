@@ -23,7 +23,7 @@
         membership_gone: "{{ node_is_gone | default(false) | bool }}"
 
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
   vars:
     pgmahout_leaving: "{{ node }}"
 
@@ -87,19 +87,19 @@
 # Clients wait while Pgpool-II is down, so files without node ids are copied while it still runs. Pgpool-II's own files
 # contain the ids: after an unplanned restart with them, it would call our services with another node's id.
 - name: Node files, except the cluster description
-  ansible.builtin.import_playbook: description.yml
+  ansible.builtin.import_playbook: parts/tools.yml
   vars:
     pgmahout_described: [nobody]
   when: not ansible_check_mode
 
 - name: Stop Pgpool-II before the node ids change
-  ansible.builtin.import_playbook: pgpool_stop.yml
+  ansible.builtin.import_playbook: parts/pgpool_stop.yml
 
 - name: Cluster description
-  ansible.builtin.import_playbook: description.yml
+  ansible.builtin.import_playbook: parts/description.yml
 
 - name: Pgpool-II
-  ansible.builtin.import_playbook: pgpool.yml
+  ansible.builtin.import_playbook: parts/pgpool.yml
   vars:
     pgmahout_pgpool_anew: "{{ node in cluster_state_seen.missing }}"
 

@@ -9,7 +9,7 @@
     __machines_words: [--replace, --node, "{{ node | default('') }}"]
 
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Connected clients
   ansible.builtin.import_playbook: parts/clients.yml

@@ -22,7 +22,7 @@
         membership_leaves: false
 
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Stop routing clients to the node
   hosts: "postgres:&{{ node | default('localhost') }}"

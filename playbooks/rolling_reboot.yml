@@ -3,7 +3,7 @@
 #   ansible-playbook -i INVENTORY playbooks/rolling_reboot.yml [-e nodes=NAME,NAME | -e nodes=waiting] [--check]
 # "pgmahout reboot" shows the steps, asks, and runs this. It stops at the first node that does not come back.
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Plan the order of the reboots
   hosts: localhost

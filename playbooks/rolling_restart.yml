@@ -17,7 +17,7 @@
         quiet: true
 
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Rolling restart
   hosts: localhost

@@ -18,7 +18,7 @@
         quiet: true
 
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Find available updates
   hosts: localhost
@@ -112,8 +112,7 @@
     tools_layout: "{{ cluster_facts_result.msg.hosts[inventory_hostname].layout }}"
     tools_units: "{{ cluster_state_probe.units }}"
     tools_package: "{{ pgmahout_package | default('') }}"
-    tools_installed_version: >-
-      {{ cluster_state_probe.packages['pgmahout-node'] | default(cluster_state_probe.packages.pgmahout | default('')) }}
+    tools_installed_version: "{{ cluster_state_probe.packages['pgmahout-node'] | default('') }}"
   roles:
     - role: update
       vars:

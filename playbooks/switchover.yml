@@ -3,7 +3,7 @@
 # A logical slot that would be lost needs -e allow_slot_loss=true.
 # -e end_transactions=true ends long transactions of PgBouncer's clients, which would otherwise prevent the change.
 - name: Node settings
-  ansible.builtin.import_playbook: settings.yml
+  ansible.builtin.import_playbook: parts/settings.yml
 
 - name: Switch over
   hosts: localhost

@@ -19,7 +19,7 @@
         uninstall_skips_probe: "{{ uninstall_begun or destroy is defined }}"
 
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: facts.yml
+  ansible.builtin.import_playbook: parts/facts.yml
 
 - name: Remove pgmahout
   hosts: postgres

@@ -1,7 +1,7 @@
 ---
 # Makes the missing VMs, if the inventory names a Proxmox. __machines_words are further options of the command.
 - name: Node settings
-  ansible.builtin.import_playbook: ../settings.yml
+  ansible.builtin.import_playbook: settings.yml
   when: pgmahout_proxmox_url | default('') | length > 0
 
 - name: Virtual machines on Proxmox

@@ -1,7 +1,7 @@
 ---
 # Part of "pgmahout upgrade prepare", which gives upgrade_record and upgrade_packages.
 - name: Gather facts, render the files and probe the servers
-  ansible.builtin.import_playbook: ../facts.yml
+  ansible.builtin.import_playbook: facts.yml
   vars:
     upgrade_may_be_open: true
 
@@ -40,7 +40,7 @@
         upgrade_old_data_directory: "{{ cluster_facts_result.msg.cluster.postgresql.data_directory }}"
 
 - name: Firewall, with the port of the version that does not serve
-  ansible.builtin.import_playbook: ../firewall.yml
+  ansible.builtin.import_playbook: firewall.yml
   vars:
     upgrade_ports: ["{{ upgrade_record.port }}"]
 

@@ -12,7 +12,7 @@ import signal
 import subprocess
 import time
 
-from this_machine import BIN, CONF, POSTGRESQL as MAJOR
+from this_machine import BIN, CONF, VERSION, POSTGRESQL as MAJOR
 
 DATA = "/data1/pgsql/15/data"
 PORT = 5433
@@ -183,7 +183,7 @@ class Machine:
         process = subprocess.Popen(self.argv(AGENT, user="postgres"), cwd="/", text=True,
                                    stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                    stderr=subprocess.PIPE)
-        process.stdin.write(json.dumps({"version": 1, "operation": operation, **fields}))
+        process.stdin.write(json.dumps({"version": VERSION, "operation": operation, **fields}))
         process.stdin.close()
         process.stdin = None
         return process

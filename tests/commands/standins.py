@@ -83,12 +83,10 @@ def status_of(name, primary, names=NODES):
 
 
 def ways_of(folder):
-    """What it answers to the question whether it can order the others: what a test has left, or, as an
-    agent of the release before, that it does not know."""
+    """What it answers to the question whether it can order the others: what a test has left, or that nothing is in its way."""
     if (left := folder / "ways").exists():
         return {"result": {"ways": json.loads(left.read_text(encoding="utf-8"))}}
-    return {"error": {"kind": "invalid", "what": "this agent knows no operation \"ways\"", "node": "",
-                      "command": "", "hint": ""}}
+    return {"result": {"ways": []}}
 
 
 def answer(folder, port):

@@ -69,49 +69,6 @@ class Machine:
         return self.dpkg("--search", path).partition(":")[0]
 
 
-def first_release(folder: Path) -> Path:
-    """A package as nodes got it from the first release, with the same files, empty."""
-    tree = folder / "first"
-    (tree / "DEBIAN").mkdir(parents=True)
-    (tree / "DEBIAN/control").write_text("Package: pgmahout\nVersion: 0.1.0\nArchitecture: amd64\nMaintainer: nobody\n"
-                                         "Description: as it was\n", encoding="utf-8")
-    (tree / "DEBIAN/conffiles").write_text("/etc/logrotate.d/pgmahout\n", encoding="utf-8")
-    for path in files_of_first_release():
-        (tree / path).parent.mkdir(parents=True, exist_ok=True)
-        (tree / path).touch()
-    said("dpkg-deb", "--build", tree, folder / "first.deb")
-    return folder / "first.deb"
-
-
-def files_of_first_release() -> list[str]:
-    facts = json.loads((ROOT / "tests/release/0.1.0/surface/paths.json").read_text(encoding="utf-8"))
-    return [name.removeprefix("package /") for name in facts if name.startswith("package /")]
-
-
-def node_of_first_release(folder: Path) -> Machine:
-    """It has a cluster's description, too."""
-    machine = Machine(folder)
-    machine.dpkg("--install", first_release(folder))
-    (machine.root / "etc/pgmahout").mkdir(parents=True)
-    (machine.root / "etc/pgmahout/cluster.json").write_text("{}", encoding="utf-8")
-    return machine
-
-
-def test_a_node_of_the_first_release_loses_no_file(folder: Path) -> None:
-    machine = node_of_first_release(folder)
-    machine.dpkg("--install", package("pgmahout-node"))
-    machine.dpkg("--purge", "pgmahout")
-    lost = [path for path in files_of_first_release() if not os.path.lexists(machine.root / path)]
-    expect(not lost, f"it lost {lost}")
-
-
-def test_the_controllers_package_does_not_empty_a_node(folder: Path) -> None:
-    machine = node_of_first_release(folder)
-    told = machine.dpkg("--install", package("pgmahout"), code=1)
-    expect("Nothing was changed" in told, told)
-    expect((machine.root / "usr/libexec/pgmahout/failover").exists(), "its executables are gone")
-
-
 def test_a_node_may_be_the_controller(folder: Path) -> None:
     """The command is the controller's then, whatever is installed first or again."""
     machine = Machine(folder)

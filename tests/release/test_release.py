@@ -1,21 +1,19 @@
-"""Today's pgmahout keeps the promises of each release, and reads what it wrote. README.md says what to do when it fails."""
+"""Today's pgmahout keeps the promises of the last release, and reads what each release wrote. README.md says what to do when it fails."""
 import json
-import re
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
 
-from releaselib import facts, inventories, lone, programs, shapes, stored, surface
+from releaselib import conversations, facts, inventories, lone, programs, shapes, stored, surface
 from releaselib.likeness import differences
 
 pytestmark = pytest.mark.apart
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 RELEASES = (HERE / "commits").read_text("ascii").split()[::2]
-VERSION = re.search(r"^version: (\S+)", (ROOT / "galaxy.yml").read_text("utf-8"), re.M)[1]
-PLAYS = {release: stored.plays(HERE / release / "stored/plays") for release in RELEASES}
-LIFTED = facts.load(HERE / "lifted.json")
+LAST = HERE / RELEASES[-1]
+PLAYS = stored.plays(LAST / "stored/plays")
 each_release = pytest.mark.parametrize("release", RELEASES)
 
 
@@ -27,19 +25,13 @@ def failures(verdicts):
 
 @pytest.mark.parametrize("part", surface.PARTS)
 def test_recorded_facts_hold(build, part):
-    today = surface.PARTS[part](ROOT, build)
-    for release in RELEASES:
-        recorded = facts.load(HERE / release / f"surface/{part}.json")
-        promised = {name: fact | LIFTED.get(name, {}) for name, fact in recorded.items()}
-        assert not failures(facts.breaks(promised, today)), release
+    assert not failures(facts.breaks(facts.load(LAST / f"surface/{part}.json"), surface.PARTS[part](ROOT, build)))
 
 
-@each_release
-def test_nodes_take_every_request(build, release):
+def test_nodes_take_every_lasting_request(build):
     """Their description is still that of the release."""
-    assert not failures(
-        (operation, programs.complaint(build / "tools/node", HERE / release / "stored/cluster.json", operation, fact["fields"]))
-        for operation, fact in facts.load(HERE / release / "surface/protocol.json").items())
+    assert not failures((operation, programs.complaint(build / "tools/node", LAST / "stored/cluster.json", operation, fact["fields"]))
+                        for operation, fact in facts.load(LAST / "surface/protocol.json").items())
 
 
 @each_release
@@ -72,22 +64,27 @@ def test_units_of_the_release_start_the_guards(machine):
     assert machine.guards() == {"watch": True, "heal": True}
 
 
-@each_release
-def test_node_answers_the_commands_of_the_release(machine, before, release):
+@pytest.mark.parametrize("release", RELEASES[-1:])
+def test_node_answers_the_lasting_requests_and_refuses_the_others(machine, before):
     def complaint(request):
-        shape = shapes.shape(request["operation"], stored.answers(PLAYS[release], request["operation"]))
+        shape = shapes.shape(request["operation"], stored.answers(PLAYS, request["operation"]))
         return machine.complaint(request, before["kinds"][lone.name_of(request)], shape)
 
-    # The history was recorded with a running server, and other requests stop it.
     machine.machine.run("sh", "-c", "rm -rf /var/lib/pgmahout/*")
     machine.machine.run("/usr/bin/systemctl", "start", lone.lan.UNIT)
-    requests = sorted(stored.requests(PLAYS[release]), key=lambda request: request["operation"] != "history")
-    assert not failures((lone.name_of(request), complaint(request)) for request in requests)
+    assert not failures((lone.name_of(request), complaint(request)) for request in stored.requests(PLAYS))
+    assert "run site.yml" in machine.ask({"operation": "reload"})["error"]["what"]
 
 
-@each_release
-def test_commands_talk_to_the_nodes_of_the_release(pgmahout, memory, release):
+def test_commands_talk_to_the_nodes_of_the_release(pgmahout, memory):
     with ThreadPoolExecutor(3) as crew:  # most of them wait
-        talks = [(line, crew.submit(play.complaint, pgmahout, number, memory / f"{release}-{name}-{number}", release != VERSION))
-                 for name, play in PLAYS[release].items() for number, line in enumerate(play.lines)]
+        talks = [(line, crew.submit(play.complaint, pgmahout, number, memory / f"{name}-{number}"))
+                 for name, play in PLAYS.items() for number, line in enumerate(play.lines)]
     assert not failures((line, wrong.result()) for line, wrong in talks)
+
+
+@pytest.mark.parametrize("line", ("reload --yes", "history", "verify"))
+def test_other_commands_ask_for_site_yml(pgmahout, memory, line):
+    ended = conversations.converse(pgmahout, line.split(), PLAYS["status"].talks, memory / line.split()[0])
+    said = " ".join(" ".join([*ended["printed"], *ended["said"]]).split())
+    assert ended["exit_code"] and "another version of pgmahout: run site.yml" in said, said

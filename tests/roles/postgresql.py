@@ -37,7 +37,7 @@ echo '{"changed": false}'"""
 def gives(done: str, *left_alone: str) -> Row:
     """What is done about directories that are root's."""
     known = dict.fromkeys(("/none", "/none/archive"), {"owner": "root", "mode": "0755"})
-    return Row("playbooks/postgresql_primary.yml", "+", {"pgmahout_command": "{{ here }}/pgmahout"},
+    return Row("playbooks/parts/postgresql_primary.yml", "+", {"pgmahout_command": "{{ here }}/pgmahout"},
                dict(FOUND, cluster_state_files_known=known), done=done, programs={"python": MODULES}, hosts=("p1",),
                of={"p1": {"cluster_state_probe": dict(PROBE, paused="", left_alone=list(left_alone))}})
 

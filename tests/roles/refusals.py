@@ -23,12 +23,12 @@ SILENT = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_por
 # No password is shown between the task that cannot read it and the task that reports this.
 HIDDEN = "was specified for this result' TASK [Say what is wrong with them]"
 FACTS = (
-    Row("playbooks/facts.yml", 'The inventory has 1 host(s) in group "postgres"', hosts=ONE),
-    Row("playbooks/facts.yml", "No pgmahout binary on the controller", {"pgmahout_command": "/none"}, hosts=TWO),
+    Row("playbooks/parts/facts.yml", 'The inventory has 1 host(s) in group "postgres"', hosts=ONE),
+    Row("playbooks/parts/facts.yml", "No pgmahout binary on the controller", {"pgmahout_command": "/none"}, hosts=TWO),
     facts("the roles are written for 99", cluster_facts_ansible_minimum="99"),
     facts("Now: hosts p1 of p1, p2", ("--limit", "p1"), TWO),
     facts("No answer over SSH from p2", hosts=TWO, of={"p2": SILENT}),
-    Row("playbooks/facts.yml", HIDDEN, BUILT, hosts=TWO, of=dict.fromkeys(TWO, dict(SILENT, ansible_password="Ab{{cdEfGh}"))),
+    Row("playbooks/parts/facts.yml", HIDDEN, BUILT, hosts=TWO, of=dict.fromkeys(TWO, dict(SILENT, ansible_password="Ab{{cdEfGh}"))),
     facts("hosts.yml:3:5: no such setting", render="cat >/dev/null; echo hosts.yml:3:5: no such setting >&2; exit 3"),
     facts("+is newer than those that the roles are written for", render=f"cat >/dev/null; echo '{RENDERED}'",
           cluster_facts_ansible_below="2.0"),

@@ -179,7 +179,6 @@
     cluster_facts_postgresql_version: >-
       {{ cluster_facts_result.msg.cluster.postgresql.version | string | regex_search('^[0-9]+') }}
     cluster_facts_pgpool_version: "{{ cluster_facts_result.msg.cluster.pgpool.version | string }}"
-    # An older command names no stack. The role cluster_state then says that the versions differ.
     cluster_facts_stack: "{{ cluster_facts_result.msg.stack.name | default('pgpool') }}"
     cluster_facts_extension_packages: >-
       {{ cluster_facts_result.msg.hosts[inventory_hostname].layout.packages_by_control_file | default({}) }}

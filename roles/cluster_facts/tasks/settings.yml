@@ -1,13 +1,13 @@
 ---
-# Ansible reads such directories only beside the playbook named on the command line.
-- name: Warn that group_vars beside site.yml is ignored
+# Ansible reads such directories only beside the file that holds the play.
+- name: Warn that group_vars beside the playbooks is ignored
   ansible.builtin.debug:
     msg: >-
-      {{ playbook_dir | dirname }}/group_vars applies to site.yml but not to this playbook. Put the settings beside the
-      inventory, where every playbook and command finds them.
-  when:
-    - playbook_dir | basename == 'playbooks'
-    - (playbook_dir | dirname ~ '/group_vars') is exists
+      {{ item }} applies to none of pgmahout's playbooks. Put the settings beside the inventory, where every playbook
+      and command finds them.
+  loop: >-
+    {{ [__cluster_facts_root ~ '/group_vars', __cluster_facts_root ~ '/playbooks/group_vars'] | select('exists')
+    | list }}
   run_once: true
 
 - name: Resolve the settings

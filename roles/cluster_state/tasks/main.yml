@@ -11,7 +11,7 @@
       - "{{ cluster_state_cluster.postgresql.data_directory }}"
       - "{{ cluster_state_cluster.postgresql.archive_directory }}"
     files: "{{ cluster_state_files }}"
-    packages: "{{ cluster_state_packages + cluster_state_further_packages + ['pgmahout-node', 'pgmahout'] }}"
+    packages: "{{ cluster_state_packages + cluster_state_further_packages + ['pgmahout-node'] }}"
     state_directory: "{{ cluster_state_layout.state }}"
     description: "{{ cluster_state_layout.etc }}/cluster.json"
     units: "{{ __cluster_state_own_units | select | list + cluster_state_units }}"

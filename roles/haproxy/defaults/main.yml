@@ -1,4 +1,3 @@
 ---
 haproxy_files_known: {}
 haproxy_ready: true
-haproxy_was_installed: true

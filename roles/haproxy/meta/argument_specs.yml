@@ -28,10 +28,6 @@ argument_specs:
         default: {}
         description: >-
           Owner, group, mode and checksum of existing files, from the probe. If empty, the role checks the files itself.
-      haproxy_was_installed:
-        type: bool
-        default: true
-        description: Has no effect; the role C(packages) disables the service of a package that it installs.
       haproxy_ready:
         type: bool
         default: true

@@ -1,5 +1,5 @@
 ---
-# sshd runs the forced command through the user's shell. An older agent ignores the variable.
+# sshd runs the forced command through the user's shell.
 __ssh_trust_asker: PGMAHOUT_ASKER=node
 # In check mode a node may have no key yet.
 __ssh_trust_known: >-

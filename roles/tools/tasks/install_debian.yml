@@ -49,7 +49,7 @@
     - tools_installed_version | length > 0
     - __tools_needs.stdout_lines | length > 1
 
-# dpkg replaces an older package of ours file by file. apt would remove it first, leaving a failover nothing to run.
+# dpkg replaces our package file by file. apt would remove it first, leaving a failover nothing to run.
 - name: Replace the installed package with dpkg
   ansible.builtin.command:
     argv: [dpkg, --install, "{{ __tools_chosen }}"]

@@ -6,13 +6,11 @@ __tools_commands: >-
 __tools_command: >-
   {{ lookup('ansible.builtin.first_found', {'files': __tools_commands, 'skip': true}) | default('', true) }}
 __tools_extension: "{{ 'deb' if ansible_facts['os_family'] == 'Debian' else 'rpm' }}"
-# Search order for the node package on the controller: this tree's build, then an older build with one package for nodes
-# and controller, then the node package inside the installed one.
+# Search order for the node package on the controller: this tree's build, then the one inside the installed package.
 __tools_build: "{{ role_path | dirname | dirname }}/build/release"
 __tools_carried: /usr/lib/pgmahout
 __tools_places:
   - [pgmahout-node, "{{ __tools_build }}"]
-  - ["pgmahout[_-][0-9]", "{{ __tools_build }}"]
   - [pgmahout-node, "{{ __tools_carried }}"]
 __tools_candidates: >-
   {%- set found = [] -%}

@@ -1,40 +1,15 @@
-"""What people give Ansible: playbooks with their tags and variables, and the variables of roles."""
+"""What people give Ansible: playbooks with their tags and variables."""
 import re
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import yaml
 
-from .facts import Fact, Facts
+from .facts import Facts
 
-SPEC = ("type", "elements", "required", "choices", "default")
 # "node | default('')", "node | mandatory('say which')", "to is defined", and "-e nodes=all" in the words above a play
 READ = re.compile(r"(?<![\w.'\"])([a-z]\w*) (?:\| (?:default\(([^()]*)\)|mandatory\()|is (?:not )?defined)")
 NAMED = re.compile(r"-e (\w+)=")
-
-
-def _loaded(file: Path) -> Any:
-    return yaml.safe_load(file.read_text(encoding="utf-8"))
-
-
-def _options(options: dict[str, Fact]) -> Iterator[tuple[str, Fact]]:
-    for name, option in options.items():
-        yield name, {part: option[part] for part in SPEC if part in option}
-        for inner, fact in _options(option.get("options", {})):
-            yield f"{name}.{inner}", fact
-
-
-def roles(checkout: Path) -> Facts:
-    """Each variable of each entry point, as `postgresql/main postgresql_port`, and each default."""
-    facts: Facts = {}
-    for role in sorted((checkout / "roles").iterdir()):
-        for entry, spec in _loaded(role / "meta/argument_specs.yml")["argument_specs"].items():
-            facts[f"{role.name}/{entry}"] = {}
-            facts |= {f"{role.name}/{entry} {name}": fact for name, fact in _options(spec.get("options", {}))}
-        facts |= {f"{role.name}/defaults {name}": {"default": value}
-                  for name, value in (_loaded(role / "defaults/main.yml") or {}).items()}
-    return facts
 
 
 def _tags(play: dict[str, Any]) -> list[str]:

@@ -75,7 +75,7 @@ def exit_codes(pgmahout: Path) -> Facts:
 def diagnoses(pgmahout: Path) -> Facts:
     """The names by which scripts know what `diagnose` has found."""
     return {name: {"severity": severity} for name, severity in
-            re.findall(r"^\| `(\S+)` \| (\w+) \|", said(pgmahout, "diagnose", "--list"), re.M)}
+            re.findall(r"^\| `(\S+)` \| (\w+) \|", said(pgmahout, "checks").split("\n## ")[2], re.M)}
 
 
 def _setting(kind: str, default: str) -> Fact:

@@ -1,6 +1,7 @@
 """Conversations with agents, and a command that has them with agents that only repeat what was recorded."""
 import json
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -52,6 +53,7 @@ def converse(pgmahout: Path, words: list[str], talks: list[Talk], folder: Path) 
     cluster = standins.Cluster(folder, INVENTORY, f"/usr/bin/python3 -E -S {agent}")
     told = {node: [talk for talk in talks if talk["node"] == node and talk["by_a_person"]] for node in NODES}
     (folder / "told.json").write_text(json.dumps(told), encoding="utf-8")
+    shutil.copy(max(FORMER_DEFAULTS.parent.glob("*/surface/protocol.json")), folder)
     try:
         done = subprocess.run([pgmahout, words[0], "-i", cluster.inventory, *words[1:]], capture_output=True, text=True,
                               check=False, stdin=subprocess.DEVNULL, timeout=120)

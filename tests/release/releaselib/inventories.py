@@ -53,6 +53,7 @@ def complaints(pgmahout: Path, folder: Path) -> Iterator[tuple[str, str]]:
     """Each inventory, with what is described otherwise today."""
     for place in sorted(folder.iterdir()):
         before = json.loads((place / "cluster.json").read_text(encoding="utf-8"))
+        before.pop("restart_first", None)  # `restart` says it
         with tempfile.TemporaryDirectory() as scratch:
             copy = Path(shutil.copytree(place, Path(scratch, "place")))
             now = described(pgmahout, copy)

@@ -1,13 +1,9 @@
 """Whether today's output still contains all of the release's. It may contain more, and use other words."""
-import json
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 # Prose and measurements: only their type is compared.
 WORDS = ("summary", "what", "next", "evidence", "steps", "nothing_to_do", "took_ms", "detail", "why")
-# Today's exact wording of other texts for people, by the release's wording.
-REWORDED = json.loads((Path(__file__).resolve().parents[1] / "reworded.json").read_text(encoding="utf-8"))
 
 
 def _lacking(before: list[Any], now: Any) -> Iterator[str]:
@@ -30,7 +26,7 @@ def differences(before: Any, now: Any, place: str = "") -> Iterator[str]:
     if isinstance(before, list):
         yield from (f"{place}{what}" for what in _lacking(before, now))
     elif not isinstance(before, dict):
-        if now not in (before, REWORDED.get(before, before)):
+        if now != before:
             yield f"{place} was {before!r:.80} and is {now!r:.80}"
     elif not isinstance(now, dict):
         yield f"{place} was an object and is {now!r:.80}"

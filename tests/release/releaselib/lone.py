@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from .cluster import Cluster, lan
+from .commands import said
 from .facts import Facts
 from .shapes import complaints
 
@@ -21,6 +22,7 @@ class Lone:
     def __init__(self, build: Path, folder: Path, description: Path) -> None:
         self.cluster = Cluster(build, folder, machines=1)
         self.machine = self.cluster.nodes[0]
+        self.version = said(build / "tools/pgmahout", "--version").strip()
         self.describe(description)
         self.cluster.start()
 
@@ -33,7 +35,7 @@ class Lone:
     def ask(self, request: dict[str, Any], seconds: int = 2) -> Answer:
         """The last line of the answer: {"result": ...} or {"error": ...}."""
         done = subprocess.run(self.machine.argv(lan.AGENT, user="postgres"), cwd="/", text=True, check=False,
-                              input=json.dumps({**request, "version": 1, "deadline": seconds}), capture_output=True,
+                              input=json.dumps({"version": 1, **request, "deadline": seconds}), capture_output=True,
                               timeout=120)
         lines = done.stdout.splitlines()
         answer: Answer = json.loads(lines[-1]) if lines else {"error": {"kind": "silent", "what": done.stderr}}
@@ -58,7 +60,7 @@ class Lone:
         self.machine.run("chown", "-R", "postgres", "/var/lib/pgmahout")
         told: Answer = {}
         for operation, names in TOLD.items():
-            answer = self.ask({"operation": operation}, 10)
+            answer = self.ask({"operation": operation, "version": self.version}, 10)
             told |= {name: answer.get("result", answer).get(name) for name in names}
         return told
 

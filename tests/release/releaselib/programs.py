@@ -59,9 +59,8 @@ def _taken(node: Path, description: Path, operation: str, words: list[str]) -> I
 
 
 def protocol(checkout: Path, build: Path) -> Facts:
-    """Each operation of the agent with its fields, found by trying every word of their table and of the typed messages."""
-    table, = checkout.glob("tools/*/agent/operation.cpp")  # in core/ or node/, depending on the release
-    text = table.read_text(encoding="utf-8")
+    """Each lasting operation of the agent with its fields, found by trying every word of their table and of the typed messages."""
+    text = (checkout / "tools/node/agent/operation.cpp").read_text(encoding="utf-8")
     sources = "".join(file.read_text(encoding="utf-8") for file in checkout.glob("tools/**/*.?pp"))
     words = sorted({*re.findall(r'"([a-z][a-z_-]+)"', text), *re.findall(r'(?:MessageField{|kOperation = )"([a-z_-]+)"', sources)})
     node = build / "tools/node"

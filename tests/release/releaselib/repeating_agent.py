@@ -1,6 +1,6 @@
 """An agent of the release that repeats what it answered there; sshd runs it with the folder of its cluster.
 
-It refuses what it was never asked there, in the words of the release, as its node would half way through an upgrade.
+It refuses any request that is not a lasting one of that release, as its node would halfway through an upgrade.
 """
 import fcntl
 import json
@@ -22,14 +22,17 @@ def main():
     question = json.load(sys.stdin)
     operation = question["operation"]
     known = [talk for talk in talks if talk["request"]["operation"] == operation]
-    fields = {field for talk in known for field in talk["request"]}
+    with open(f"{folder}/protocol.json", encoding="utf-8") as file:
+        fields = {"version", "operation", "deadline", "job", *json.load(file).get(operation, {}).get("fields", ())}
     with open(f"{folder}/orders", "a+", encoding="utf-8") as orders:
         fcntl.flock(orders, fcntl.LOCK_EX)
         orders.seek(0)
         asked = orders.read().splitlines().count(f"{place} {operation}")
         orders.write(f"{place} {operation}\n")
-    if not known:
-        answer = refusal(f'this agent knows no operation "{operation}"')
+    if question["version"] != 1:
+        answer = refusal("this agent speaks version 1 of the protocol only")
+    elif not known:
+        answer = refusal(f'"{operation}" was not recorded')
     elif strange := question.keys() - fields:
         answer = refusal(f'operation {operation} has no field "{min(strange)}"')
     else:

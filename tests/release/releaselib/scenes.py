@@ -14,7 +14,6 @@ OK, NOT_WELL = 0, 1
 FIRST, SECOND, THIRD = NODES
 TRIES = 6
 PATIENT = "--deadline 60"  # for a machine that others use too
-LOOKS = ("status --json", "history --json", "diagnose --all --json", "verify --json")
 
 
 class Scenes:
@@ -50,14 +49,6 @@ class Scenes:
             if any(records.iterdir()):
                 shutil.copytree(records, self.states / moment / node.name)
 
-    def join(self, name: str, other: str) -> None:
-        """Both ask much the same, which is long: one file serves both."""
-        if name in self.plays and other in self.plays:
-            first, second = self.plays[name], self.plays.pop(other)
-            known = {talk["request"]["operation"] for talk in first.talks}
-            first.lines += second.lines
-            first.talks += [talk for talk in second.talks if talk["request"]["operation"] not in known]
-
     def crash(self, node: lan.Machine) -> None:
         """Its PostgreSQL is killed, and Pgpool-II on the first machine has another take its place."""
         number = int(Path(node.path(f"{lan.DATA}/postmaster.pid")).read_text(encoding="utf-8").split()[0])
@@ -80,18 +71,13 @@ class Scenes:
         self.command("clone", f"clone {SECOND} {THIRD} --yes --json")
         self.event("heal", lambda: cluster.heal_for(10))
         self.await_health()
-        for look in LOOKS:
-            self.command(look.split()[0], f"{look} {PATIENT}", OK, NOT_WELL)
-        self.join("diagnose", "verify")
+        self.command("status", f"status --json {PATIENT}", OK, NOT_WELL)
         if "status" in self.plays:
             self.plays["status"].lines += [f"status --{form} {PATIENT}" for form in ("prometheus", "nagios")]
         self.command("pause", "pause --reason new_switch --yes --json")
         self.command("status-paused", f"status --json {PATIENT}", OK, NOT_WELL)
         self.keep("paused")
         self.command("resume", "resume --yes --json")
-        self.command("reload", "reload --yes --json")
-        self.command("restart", f"restart {THIRD} --yes --json")
-        self.await_health()
         self.command("fence", f"fence {THIRD} --reason new_disk --yes --json")
         self.command("status-fenced", f"status --json {PATIENT}", NOT_WELL)
         self.keep("fenced")
@@ -105,5 +91,4 @@ class Scenes:
         self.command("status-replaced", f"status --json {PATIENT}", NOT_WELL)
         self.keep("replaced")
         self.command("rejoin", f"rejoin {SECOND} --yes --json")
-        self.command("history-long", f"history --json {PATIENT}")
         self.keep("end")

@@ -11,14 +11,6 @@ from .likeness import differences
 TRIES = 3  # a busy machine delays answers, and a command then rightly reports something else
 
 
-def _expected_today(printed: Any) -> Any:
-    """Today's verify must fail the nodes of an older version, which the release's own verify passed."""
-    if not isinstance(printed, dict) or "checks" not in printed:
-        return printed
-    return printed | {"checks": [{"id": check["id"], "verdict": "fail"} if check["id"] == "node.executables" else check
-                                 for check in printed["checks"]]}
-
-
 @dataclass
 class Play:
     """Commands that ask the same, the conversations, and how each command of the release ended after them."""
@@ -40,15 +32,14 @@ class Play:
         self.outcomes = [converse(pgmahout, line.split(), self.talks, folder / str(number))
                          for number, line in enumerate(self.lines)]
 
-    def complaint(self, pgmahout: Path, number: int, folder: Path, is_older: bool) -> str:
+    def complaint(self, pgmahout: Path, number: int, folder: Path) -> str:
         """How today's output and exit code differ after the same conversations; empty if they match."""
         before, wrong = self.outcomes[number], ""
-        expected = _expected_today(before["printed"]) if is_older else before["printed"]
         for attempt in range(TRIES):
             now = converse(pgmahout, self.lines[number].split(), self.talks, folder.with_name(f"{folder.name}-{attempt}"))
             found = [f"it ended with {now['exit_code']}, not {before['exit_code']}: {' '.join(now['said'])[:300]}"
                      ] if now["exit_code"] != before["exit_code"] else []
-            wrong = "; ".join([*found, *differences(expected, now["printed"])])
+            wrong = "; ".join([*found, *differences(before["printed"], now["printed"])])
             if not wrong:
                 return ""
         return wrong

@@ -14,6 +14,11 @@ PARTS: dict[str, Callable[[Path, Path], Facts]] = {
     "paths": lambda checkout, build: installed.paths(build),
     "playbooks": lambda checkout, build: ansible.playbooks(checkout),
     "programs": lambda checkout, build: programs.programs(build),
-    "roles": lambda checkout, build: ansible.roles(checkout),
     "settings": lambda checkout, build: commands.settings(build / "tools/pgmahout"),
 }
+
+
+def promised(part: str, found: Facts, checkout: Path) -> Facts:
+    """Only the paths that the manual names are promised. It names all of the other parts."""
+    manual = "".join(page.read_text("utf-8") for page in checkout.glob("docs/*.md"))
+    return {name: fact for name, fact in found.items() if part != "paths" or " /" in name and name.split(" ", 1)[1] in manual}

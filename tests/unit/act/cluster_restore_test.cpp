@@ -31,7 +31,8 @@ struct Agents : ports::Shell {
     if (orders.back() == silent_at)
       return std::unexpected(
           model::Error{.kind = model::ErrorKind::no_answer, .what = "it did not answer"});
-    nlohmann::json result{{"changed", true}, {"was_running", true}, {"was_fenced", false}};
+    nlohmann::json result{
+        {"owner", model::kByRestore}, {"was_running", true}, {"was_fenced", false}};
     if (target.node == "n1")  // only a primary reports an end position
       result.update({{"end_timeline", 1}, {"end_lsn", "0/3000000"}, {"system_identifier", "77"}});
     const nlohmann::json answer{{"result", result}};

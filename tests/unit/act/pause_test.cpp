@@ -31,7 +31,7 @@ TEST_CASE("a pause keeps its first owner, whatever its reason says") {
   CHECK(act::is_paused_by(node.context(), model::kByPerson));
 }
 
-TEST_CASE("a pause that an older release has left gets its owner from its reason") {
+TEST_CASE("a pause that 0.3.0 has left gets its owner from its reason") {
   const auto owner = [](const std::string& reason) {
     return model::parse_pause(R"({"since":"","reason":")" + reason + "\"}").owner;
   };

@@ -168,12 +168,10 @@ TEST_CASE(
   CHECK(act::rehearse(with(node, node.store, sudo)));
 }
 
-TEST_CASE("a node can send orders to every node that accepts its login, even with an older agent") {
+TEST_CASE("a node can send orders to every node that accepts its login") {
   auto node = a_node();
   ReachableAgents agents;
   agents.refusals["192.0.2.2"] = kTurnedAway;
-  agents.refusals["192.0.2.3"] = {.kind = model::ErrorKind::invalid,
-                                  .what = "this agent knows no operation \"rehearse\""};
   const auto context = with(node, node.store, agents);
   const auto links = act::test_reachability(context);
   REQUIRE(links.size() == 6);

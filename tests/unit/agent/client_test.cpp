@@ -29,11 +29,12 @@ class PrintingShell : public ports::Shell {
   std::vector<std::string> lines_;
 };
 
-model::Result<nlohmann::json> answer_of(const std::vector<std::string>& lines) {
+model::Result<nlohmann::json> answer_of(const std::vector<std::string>& lines,
+                                        const char* operation = "observe") {
   PrintingShell shell(lines);
   FakeClock clock;
   return agent::Client(shell, {"node"})
-      .call({.node = "n1", .ssh = {}}, {{"operation", "observe"}},
+      .call({.node = "n1", .ssh = {}}, {{"operation", operation}},
             ports::Deadline(clock, std::chrono::seconds(5)));
 }
 
@@ -68,15 +69,19 @@ TEST_CASE("a request with text in another encoding is sent") {
                           .call({.node = "n1", .ssh = {}}, {{"reason", "f\xfcr"}},
                                 ports::Deadline(clock, std::chrono::seconds(5)));
   CHECK(answer);
-  CHECK(shell.input.find("\"version\":1") != std::string::npos);
+}
+
+TEST_CASE("a node that cannot read a request is told from one of another version") {
+  // As 0.4.0 refuses a version that it does not know.
+  const std::string line = R"({"error":{"kind":"invalid","what":"no"})";
+  CHECK(answer_of({line + "}"}, "clone").error().what.ends_with("run site.yml"));
+  CHECK(answer_of({line + "}"}, "fence").error().what == "no");
+  CHECK(answer_of({line + R"(,"version":")" PGMAHOUT_VERSION "\"}"}, "clone").error().what == "no");
 }
 
 TEST_CASE("a server's state with a number that does not fit is an error") {
-  nlohmann::json answer{{"running", true},     {"in_recovery", true}, {"system_identifier", "7"},
-                        {"timeline", 3},       {"write_lsn", "0/1"},  {"receive_lsn", "0/1"},
-                        {"replay_lsn", "0/1"}, {"receiving", true},   {"sender_host", "h"},
-                        {"sender_port", 5432}};
-  CHECK(observe::server_from_json(answer)->server->timeline.number == 3);
+  const auto answer = observe::server_to_json(model::StoppedServer{.timeline = {3}});
+  CHECK(observe::server_from_json(answer)->stopped->timeline.number == 3);
   for (const auto& wrong : {nlohmann::json(-1), nlohmann::json(1e300), nlohmann::json("3")}) {
     auto other = answer;
     other["timeline"] = wrong;
@@ -84,19 +89,17 @@ TEST_CASE("a server's state with a number that does not fit is an error") {
   }
 }
 
-TEST_CASE("a running server's answer has its lineage, beside the fields of older controllers") {
+TEST_CASE("a running server's answer has its lineage") {
   const model::ServerState state{.in_recovery = true,
                                  .system_identifier = {7},
                                  .timeline = {2},
                                  .receive = {0x6000},
                                  .history = {.timeline = {2}, .ancestors = {{{1}, {0x5000}}}},
                                  .follows = "n0"};
-  auto answer = observe::server_to_json(state);
+  const auto answer = observe::server_to_json(state);
   const auto read = observe::server_from_json(answer).value().server.value();
   CHECK(read.history == state.history);
   CHECK(read.follows == "n0");
-  answer.erase("state");
-  CHECK(observe::server_from_json(answer).value().server.value().position() == state.position());
 }
 
 namespace {
@@ -160,12 +163,6 @@ TEST_CASE("a copy is found again after a break, but not waited for without end")
   SUBCASE("a host that was never reached") {
     CHECK(!node.copy(deadline));
     CHECK(node.requests.size() == 1);
-  }
-  SUBCASE("an older agent") {
-    node.runs = {{R"({"error":{"kind":"invalid","what":"operation clone has no field \"job\""}})"},
-                 {kResult}};
-    CHECK(node.copy(deadline));
-    CHECK(!node.requests.back().contains("job"));
   }
   SUBCASE("the user's own limit cancels it") {
     node.runs = {std::vector<std::string>(60, kMoving), {kResult}};

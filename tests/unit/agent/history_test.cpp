@@ -11,7 +11,8 @@ namespace {
 
 model::NodeHistory answered_by(FakeNode& node) {
   const auto context = node.context();
-  const auto request = agent::Request::parse(R"({"version":1,"operation":"history"})");
+  const auto request =
+      agent::Request::parse(R"({"version":")" PGMAHOUT_VERSION R"(","operation":"history"})");
   const auto answer =
       agent::history(*request, {.context = context, .progress = [](const nlohmann::json&) {}});
   REQUIRE(answer);

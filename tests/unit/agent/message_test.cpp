@@ -5,7 +5,7 @@
 using namespace pgmahout;
 using nlohmann::json;
 
-TEST_CASE("a restore request has the fields that an agent of 0.2.0 knows, until it needs more") {
+TEST_CASE("a message leaves out what is not set, and comes back as it was") {
   agent::PlanRequest plan{{.by = "name", .target = "before"}, {}};
   CHECK(to_wire(agent::PrepareRequest{plan}) == json{{"operation", "restore-prepare"},
                                                      {"by", "name"},

@@ -22,45 +22,55 @@ bool is_accepted(const std::string& text) {
 
 TEST_CASE("requests that are understood") {
   CHECK(is_accepted(R"({"version":1,"operation":"observe"})"));
-  CHECK(is_accepted(R"({"version":1,"operation":"clone","primary":"a","replace":true,)"
+  CHECK(is_accepted(R"({"version":")" PGMAHOUT_VERSION
+                    R"(","operation":"clone","primary":"a","replace":true,)"
                     R"("start":true,"max_rate":"1M","deadline":86400})"));
   CHECK(is_accepted(R"({"version":1,"operation":"rejoin","primary":"a"})"));
   CHECK(is_accepted(R"({"version":1,"operation":"unfence"})"));
-  const auto request = Request::parse(R"({"version":1,"operation":"stop","deadline":7})");
+  const auto request =
+      Request::parse(R"({"version":")" PGMAHOUT_VERSION R"(","operation":"stop","deadline":7})");
   CHECK(request->deadline(ports::Duration{1}) == std::chrono::seconds(7));
-  CHECK(Request::parse(R"({"version":1,"operation":"stop"})")->deadline(ports::Duration{1}) ==
-        ports::Duration{1});
+  CHECK(Request::parse(R"({"version":")" PGMAHOUT_VERSION R"(","operation":"stop"})")
+            ->deadline(ports::Duration{1}) == ports::Duration{1});
 }
 
 TEST_CASE("requests that are refused") {
-  for (const char* bad : {"",
-                          "{",
-                          "[]",
-                          "null",
-                          "1",
-                          "{}",
-                          R"({"version":1})",
-                          R"({"operation":"observe"})",
-                          R"({"version":2,"operation":"observe"})",
-                          R"({"version":"1","operation":"observe"})",
-                          R"({"version":1,"operation":5})",
-                          R"({"version":1,"operation":"rm"})",
-                          R"({"version":1,"operation":"observe","extra":1})",
-                          R"({"version":1,"operation":"stop","replace":true})",
-                          R"({"version":1,"operation":"rejoin","primary":"a","replace":true})",
-                          R"({"version":1,"operation":"unfence","primary":"a"})",
-                          R"({"version":1,"operation":"observe","deadline":0})",
-                          R"({"version":1,"operation":"observe","deadline":86401})",
-                          R"({"version":1,"operation":"observe","deadline":"5"})",
-                          R"({"version":1,"operation":"observe","deadline":1.5})",
-                          R"({"version":1,"operation":"observe"} {})",
-                          "\xff\xfe"})
+  for (const char* bad :
+       {"",
+        "{",
+        "[]",
+        "null",
+        "1",
+        "{}",
+        R"({"version":1})",
+        R"({"operation":"observe"})",
+        R"({"version":2,"operation":"observe"})",
+        R"({"version":"1","operation":"observe"})",
+        R"({"version":1,"operation":5})",
+        R"({"version":1,"operation":"rm"})",
+        R"({"version":1,"operation":"observe","extra":1})",
+        R"({"version":")" PGMAHOUT_VERSION R"(","operation":"stop","replace":true})",
+        R"({"version":1,"operation":"rejoin","primary":"a","replace":true})",
+        R"({"version":1,"operation":"unfence","primary":"a"})",
+        R"({"version":1,"operation":"observe","deadline":0})",
+        R"({"version":1,"operation":"observe","deadline":86401})",
+        R"({"version":1,"operation":"observe","deadline":"5"})",
+        R"({"version":1,"operation":"observe","deadline":1.5})",
+        R"({"version":1,"operation":"observe"} {})",
+        "\xff\xfe"})
     CHECK_MESSAGE(!is_accepted(bad), bad);
 }
 
+TEST_CASE("only a lasting request may come from another version") {
+  CHECK(Request::parse(R"({"version":1,"operation":"fence"})"));
+  for (const char* other :
+       {R"({"version":1,"operation":"clone"})", R"({"version":"9.9.0","operation":"clone"})"})
+    CHECK(Request::parse(other).error().what.ends_with("run site.yml"));
+}
+
 TEST_CASE("fields of another type are refused, not guessed") {
-  const auto request =
-      Request::parse(R"({"version":1,"operation":"clone","replace":"yes","primary":7})");
+  const auto request = Request::parse(R"({"version":")" PGMAHOUT_VERSION
+                                      R"(","operation":"clone","replace":"yes","primary":7})");
   REQUIRE(request.has_value());
   CHECK_FALSE(request->boolean("replace", false).has_value());
   CHECK_FALSE(request->text("primary").has_value());
@@ -164,7 +174,8 @@ TEST_CASE("a node's key may order only what nodes need of each other") {
   for (const auto& operation : agent::operations()) {
     CAPTURE(operation.name);
     REQUIRE(askers.contains(operation.name));
-    const nlohmann::json asked{{"version", 1}, {"operation", operation.name}};
+    const nlohmann::json asked{{"version", agent::version_for(operation.name)},
+                               {"operation", operation.name}};
     const auto request = Request::parse(asked.dump());
     REQUIRE(request.has_value());
     CHECK(agent::find_operation(*request, Caller::controller).has_value());

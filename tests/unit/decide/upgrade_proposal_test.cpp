@@ -82,7 +82,7 @@ TEST_CASE("an offline upgrade links, so its wait ignores the data") {
   CHECK(wait_of({.to = 17, .copies = true}) > 3600);
 }
 
-TEST_CASE("nodes with an older pgmahout can end an upgrade, and prepare none") {
+TEST_CASE("nodes with another version of pgmahout can end an upgrade, and prepare none") {
   Upgraded cluster;
   cluster.reported.node(2).agent_version = "0.3.0";
   CHECK(cluster.failed({.to = 17}) == "upgrade.same_version");

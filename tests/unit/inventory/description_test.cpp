@@ -77,7 +77,7 @@ TEST_CASE("a description comes back as it was written") {
 TEST_CASE("every field of the model is described") {
   // A field of the model that is added and forgotten here would be lost on the nodes.
   const auto json = to_json(sample());
-  CHECK(json.size() == 25);
+  CHECK(json.size() == 24);
   CHECK(json["replication"].size() == 4);
   CHECK(json["guard_timers"].size() == 4);
   CHECK(json["postgresql"].size() == 18);

@@ -20,7 +20,7 @@ model::Cluster cluster_with(const inventory::test::Sample& sample) {
   return inventory::test::load_sample(sample)->cluster;
 }
 
-model::Cluster as_an_older_release_wrote(const model::Cluster& cluster) {
+model::Cluster as_0_2_0_wrote(const model::Cluster& cluster) {
   auto description = model::to_json(cluster);
   REQUIRE(description.erase("entrance") == 1);
   return *model::from_json(description);
@@ -33,14 +33,14 @@ TEST_CASE("Pgpool-II moves the virtual IP without HAProxy, and until site.yml ha
   const auto cluster = cluster_with({.variables = kWithProxy});
   CHECK(model::guards_move_entrance(*model::from_json(model::to_json(cluster))));
   CHECK_FALSE(model::entrance_follows_leader(cluster));
-  CHECK(model::pgpool_moves_vip(as_an_older_release_wrote(cluster)));
+  CHECK(model::pgpool_moves_vip(as_0_2_0_wrote(cluster)));
 }
 
 TEST_CASE("with Patroni the virtual IP follows the primary until there is a PgBouncer") {
   const std::string patroni = "    pgmahout_stack: patroni\n";
   const auto released = cluster_with({.variables = patroni + kWithProxy});
   CHECK(released.entrance.follows_primary);
-  CHECK(as_an_older_release_wrote(released).entrance.follows_primary);
+  CHECK(as_0_2_0_wrote(released).entrance.follows_primary);
   CHECK_FALSE(cluster_with({.variables = patroni + kWithPooler}).entrance.follows_primary);
   CHECK_FALSE(cluster_with({.variables = patroni + "    pgmahout_vip_follows_primary: false\n"})
                   .entrance.follows_primary);

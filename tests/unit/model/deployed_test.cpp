@@ -11,7 +11,7 @@ TEST_CASE("commands take the settings that the nodes run with") {
   const model::NodeReport report{.settings = model::deployed_settings(deployed)};
   model::Reports reports{{report, std::unexpected(model::Error{}), model::NodeReport{}}};
 
-  SUBCASE("silent and older nodes do not count") {
+  SUBCASE("nodes that report no settings do not count") {
     CHECK(model::take_deployed_settings(written, reports).size() == 4);
     CHECK(written.vip == "10.0.0.190");
     CHECK(written.failover_profile == model::FailoverProfile::safe);

@@ -24,69 +24,11 @@ TEST_CASE("a node's inspection survives a JSON round trip") {
     CHECK(test::check(world, rule).verdict == model::Verdict::ok);
 }
 
-TEST_CASE("an inspection has the fields that older controllers require") {
-  test::World world;
-  world.report(0).fence = model::Fence{};
-  world.report(0).pause = model::Pause{"a new switch", "noon"};
-  world.report(0).test_restore = model::TestRestoreNote{.at = "midnight", .wrong = "a checksum"};
-  world.server(0).standbys[0].lag_bytes = 64;
-  world.server(0).slots[0].logical = true;
-  const auto answer = observe::inspection_to_json(world.node(0));
-  CHECK(answer.at("agent_version") == "0.1.0");
-  CHECK(answer.at("units").size() == 5);
-  CHECK(answer.at("fenced") == "no reason is noted");
-  CHECK(answer.at("paused") == "since noon: a new switch");
-  CHECK(answer.at("backups") ==
-        nlohmann::json{{"made", ""}, {"tried", "midnight"}, {"trial_wrong", "a checksum"}});
-  const auto& server = answer.at("postgresql").at("value");
-  CHECK(server.at("in_recovery") == false);
-  CHECK(server.at("server_version") == "15.20");
-  CHECK(server.at("version_number") == 150020);
-  CHECK(server.at("system_identifier") == "7412345678901234567");
-  CHECK(server.at("timeline") == 1);
-  CHECK(server.at("replication").at(0) == nlohmann::json{{"application_name", "postgres2"},
-                                                         {"state", "streaming"},
-                                                         {"sync_state", "async"},
-                                                         {"replay_lag_bytes", 64}});
-  CHECK(server.at("slots").at(0) == nlohmann::json{{"name", world.cluster.nodes[1].slot_name},
-                                                   {"physical", false},
-                                                   {"active", true},
-                                                   {"temporary", false},
-                                                   {"wal_status", "reserved"}});
-
-  world.server(1).state.receiving = false;
-  CHECK(observe::inspection_to_json(world.node(1))["postgresql"]["value"]["timeline"] == 0);
-  world.report(2).server = std::unexpected(model::Error{.what = "refused"});
-  CHECK(observe::inspection_to_json(world.node(2))["postgresql"]["error"]["what"] == "refused");
-}
-
-TEST_CASE("an older agent's logical slot is known as such") {
-  test::World world;
-  world.server(0).slots.push_back({.name = "subscription", .logical = true});
-  auto older = observe::inspection_to_json(world.node(0));
-  for (auto& slot : older["report"]["server"]["value"]["slots"]) slot.erase("logical");
-  world.node(0) = observe::inspection_from_json(older).value();
-  CHECK_FALSE(world.server(0).slots.front().logical);
-  CHECK(world.server(0).slots.back().logical);
-}
-
-TEST_CASE("internal ports are not judged if an older agent does not report them") {
-  auto document = observe::inspection_to_json(test::World().node(0));
-  CHECK(observe::inspection_from_json(document)->internal_ports_closed == true);
-  document.erase("internal_ports_closed");
-  test::World world;
-  world.node(0) = observe::inspection_from_json(document).value();
-  CHECK_FALSE(world.node(0).internal_ports_closed);
-  CHECK(test::check(world, "node.internal_ports").verdict == model::Verdict::ok);
-}
-
 TEST_CASE("equipment is compared among the nodes that report it") {
   test::World world;
   world.node(0).equipment["extension"] = {"a", "b", "c", "d", "e", "f", "g", "plpgsql"};
   world.node(0) = observe::inspection_from_json(observe::inspection_to_json(world.node(0))).value();
-  auto older = observe::inspection_to_json(world.node(2));
-  older.erase("equipment");
-  world.node(2) = observe::inspection_from_json(older).value();
+  world.node(2).equipment.clear();
   const auto evidence = test::check(world, "node.equipment").evidence;
   REQUIRE(evidence.size() == 4);
   CHECK(evidence[0].ends_with("2: lacks another node's extension: a, b, c, d, e, and 2 more"));

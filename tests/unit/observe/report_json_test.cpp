@@ -35,7 +35,7 @@ TEST_CASE("a report of another version is an error, not a crash") {
     REQUIRE_FALSE(result);
     CHECK(result.error().what.find(field) != std::string::npos);
   }
-  // The previous release has no field "ways".
+  // The field "ways" is optional.
   auto older = document;
   older.erase("ways");
   CHECK(observe::report_from_json(older));

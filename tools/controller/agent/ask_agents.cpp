@@ -81,15 +81,12 @@ model::Result<std::vector<model::Link>> ask_links(const Reach& reach, const mode
                                                   const ports::Deadline& deadline) {
   const auto answer = call(reach, node, {{"operation", "ways"}}, deadline);
   if (answer) return observe::links_from_json(answer->value("ways", nlohmann::json::array()));
-  if (is_unknown_operation(answer.error())) return std::vector<model::Link>{};
   return std::unexpected(answer.error());
 }
 
 model::Result<void> ask_to_rehearse(const Reach& reach, const model::Node& node,
                                     const ports::Deadline& deadline) {
-  const auto answer = call(reach, node, {{"operation", "rehearse"}}, deadline);
-  if (answer || is_unknown_operation(answer.error())) return {};
-  return std::unexpected(answer.error());
+  return model::without_value(call(reach, node, {{"operation", "rehearse"}}, deadline));
 }
 
 model::Result<std::vector<std::string>> ask_unlogged(const Reach& reach, const model::Node& node,
@@ -97,7 +94,6 @@ model::Result<std::vector<std::string>> ask_unlogged(const Reach& reach, const m
   const auto answer = call(reach, node, {{"operation", "unlogged"}}, deadline);
   if (answer)
     return observe::read_part<std::vector<std::string>>(answer->value("tables", nlohmann::json()));
-  if (is_unknown_operation(answer.error())) return {};
   return std::unexpected(answer.error());
 }
 

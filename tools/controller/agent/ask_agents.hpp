@@ -37,18 +37,16 @@ namespace pgmahout::agent {
                                                const model::Cluster& cluster,
                                                const ports::Deadline& deadline);
 
-/// Has one node test now whether it can send requests and queries to every node. An older agent
-/// lacks this operation, which gives an empty list.
+/// Has one node test now whether it can send requests and queries to every node.
 [[nodiscard]] model::Result<std::vector<model::Link>> ask_links(const Reach& reach,
                                                                 const model::Node& node,
                                                                 const ports::Deadline& deadline);
 
-/// Has one node check that it could be stopped and started. An older agent counts as passing.
+/// Has one node check that it could be stopped and started.
 [[nodiscard]] model::Result<void> ask_to_rehearse(const Reach& reach, const model::Node& node,
                                                   const ports::Deadline& deadline);
 
-/// The unlogged tables that the node's server knows, a line for each database. An older agent names
-/// none.
+/// The unlogged tables that the node's server knows, a line for each database.
 [[nodiscard]] model::Result<std::vector<std::string>> ask_unlogged(const Reach& reach,
                                                                    const model::Node& node,
                                                                    const ports::Deadline& deadline);

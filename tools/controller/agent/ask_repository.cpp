@@ -1,8 +1,6 @@
 #include "controller/agent/ask_repository.hpp"
 
-#include "model/json.hpp"
 #include "observe/backup_json.hpp"
-#include "ports/agent/client.hpp"
 
 namespace pgmahout::agent {
 
@@ -16,7 +14,6 @@ SavedWal save_last_wal(const Reach& reach, const model::Cluster& cluster,
     if (!report) continue;
     const auto told = call(reach, node, {{"operation", "wal-end"}}, deadline);
     const auto end = told ? observe::wal_end_from_json(*told) : std::unexpected(told.error());
-    if (!end && is_unknown_operation(end.error())) saved.has_older_agents = true;
     if (!end && end.error().kind == model::ErrorKind::no_answer) unheard = node.name;
     // An interrupted restore has saved this node's WAL, and has replaced it.
     if (const auto& pending = report->going_back) {
@@ -37,9 +34,7 @@ SavedWal save_last_wal(const Reach& reach, const model::Cluster& cluster,
   }
   if (!saved.newest) saved.failure = "no node can tell where its WAL ends";
   // That node may have the newest.
-  if (!unheard.empty())
-    return {.failure = unheard + " has not told where its WAL ends",
-            .has_older_agents = saved.has_older_agents};
+  if (!unheard.empty()) return {.failure = unheard + " has not told where its WAL ends"};
   return saved;
 }
 
@@ -54,13 +49,7 @@ model::Result<std::vector<model::StoredCluster>> ask_clusters(const Reach& reach
     if (answer) break;
   }
   if (!answer) return std::unexpected(answer.error());
-  if (answer->contains("described")) return observe::clusters_from_json((*answer)["described"]);
-  std::vector<model::StoredCluster> clusters;
-  for (const auto& name : answer->value("clusters", nlohmann::json::array()))
-    if (const auto identifier =
-            model::parse_system_identifier(name.is_string() ? name.get<std::string>() : ""))
-      clusters.push_back({.identifier = *identifier});
-  return clusters;
+  return observe::clusters_from_json(answer->value("clusters", nlohmann::json()));
 }
 
 }  // namespace pgmahout::agent

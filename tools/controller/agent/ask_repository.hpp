@@ -10,7 +10,6 @@ namespace pgmahout::agent {
 struct SavedWal {
   std::optional<decide::NodeWal> newest;  ///< none: no node has told
   std::string failure;                    ///< why it may not be in the backups; empty: it is
-  bool has_older_agents = false;          ///< they cannot save it
 };
 
 /// Has the nodes push what the backups lack of their WAL, the most advanced first. It only adds to

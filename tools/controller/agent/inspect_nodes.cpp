@@ -98,14 +98,9 @@ model::Result<model::NodeInspection> inspect_one(const Inspector& inspector, con
                                                  const ports::Deadline& deadline) {
   const Reach& reach = inspector.reach;
   const nlohmann::json question = inspect_question(inspector.cluster, node, expected);
-  auto answer = call(reach, node, {{"operation", "inspect"}, {"request", question}}, deadline);
+  const auto answer =
+      call(reach, node, {{"operation", "inspect"}, {"request", question}}, deadline);
   if (!answer) return std::unexpected(answer.error());
-  // An older agent sends its report only when asked for that alone.
-  if (!answer->contains("report")) {
-    auto report = call(reach, node, {{"operation", "status"}}, deadline);
-    if (!report) return std::unexpected(report.error());
-    (*answer)["report"] = *std::move(report);
-  }
   auto inspection = observe::inspection_from_json(*answer);
   if (inspection) inspection->links = ask_links(reach, node, deadline);
   return inspection;

@@ -27,19 +27,12 @@ std::string asking_user() {
 model::Result<std::string> order_switchover(const Reach& reach, const SwitchoverOrder& order,
                                             const ports::Deadline& deadline,
                                             const OnProgress& on_progress) {
-  nlohmann::json request{{"operation", "switchover"},
-                         {"from", order.from},
-                         {"to", order.to},
-                         {"asked_by", asking_user()}};
-  if (order.end_transactions) request["end_transactions"] = true;
-  const auto ask = [&] { return call(reach, order.leader, request, deadline, on_progress); };
-  auto answer = ask();
-  // An older agent refuses the field before it does anything.
-  if (!answer && answer.error().kind == model::ErrorKind::invalid &&
-      answer.error().what.contains("asked_by")) {
-    request.erase("asked_by");
-    answer = ask();
-  }
+  const nlohmann::json request{{"operation", "switchover"},
+                               {"from", order.from},
+                               {"to", order.to},
+                               {"asked_by", asking_user()},
+                               {"end_transactions", order.end_transactions}};
+  const auto answer = call(reach, order.leader, request, deadline, on_progress);
   if (!answer) return std::unexpected(answer.error());
   return model::field<std::string>(*answer, "primary", "");
 }

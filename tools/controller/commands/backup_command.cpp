@@ -61,20 +61,15 @@ model::Result<model::StoredBackups> make(const BackupOptions& options, const Bac
     (void)asked.access.poll(asked.stop.token());
   const auto pair = decide::choose_maker(asked.servers(), asked.access.cluster());
   if (!pair) return std::unexpected(pair.error());
-  const std::string work = pair->maker + " is backing up the data of " + pair->primary;
-  std::optional<StatusLine> line(work);
-  bool has_words = false;  // an older agent tells only a percentage
+  std::optional<StatusLine> line(pair->maker + " is backing up the data of " + pair->primary);
   const auto answer = asked.order(
       pair->maker,
       {{"operation", "backup"},
        {"kind", options.full ? "full" : "diff"},
        {"primary", pair->primary}},
       kBackupTimeout, [&](const nlohmann::json& progress) {
-        has_words = has_words || progress.contains("work");
         if (progress.contains("work"))
           line.emplace(pair->maker + " is " + model::field<std::string>(progress, "work", ""));
-        else if (!has_words)
-          line.emplace(fmt::format("{}: {} %", work, model::field(progress, "percent", 0)));
       });
   if (!answer) return std::unexpected(answer.error());
   const auto made = observe::backup_from_json(*answer);

@@ -1,5 +1,3 @@
-#include "checks_command.hpp"
-
 #include <array>
 #include <initializer_list>
 #include <iostream>
@@ -53,6 +51,14 @@ std::string findings_markdown() {
 
 std::string_view stack_cell(model::OnlyFor only) { return only ? model::name_of(*only) : "all"; }
 
+std::string diagnoses_markdown() {
+  std::string text = markdown_head({"severity", "what", "shown by", "why it matters", "what next"});
+  for (const auto& rule : decide::kRuleBook)
+    text += markdown_row(rule.id,
+                         {to_string(rule.severity), rule.what, rule.shown_by, rule.why, rule.next});
+  return text;
+}
+
 model::ExitCode print_checks() {
   std::cout << "# Checks\n\nThis page lists everything that `status`, `diagnose`, `verify`, "
                "`preflight` and a refused change can report, by the ids of their JSON output.\nIt "
@@ -74,14 +80,6 @@ model::ExitCode print_checks() {
 }
 
 }  // namespace
-
-std::string diagnoses_markdown() {
-  std::string text = markdown_head({"severity", "what", "shown by", "why it matters", "what next"});
-  for (const auto& rule : decide::kRuleBook)
-    text += markdown_row(rule.id,
-                         {to_string(rule.severity), rule.what, rule.shown_by, rule.why, rule.next});
-  return text;
-}
 
 void add_checks(CLI::App& app, Action& action) {
   CLI::App* command =

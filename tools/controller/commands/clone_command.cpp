@@ -16,7 +16,7 @@ namespace pgmahout::cli {
 namespace {
 
 constexpr ports::Duration kClonePlanTimeout{30000};
-// An older agent does not tell of its progress.
+// The node ends a copy that stands still much sooner.
 constexpr std::chrono::hours kCloneStandstill{24};
 
 struct CloneOptions {

@@ -5,7 +5,6 @@
 #include <iostream>
 #include <memory>
 
-#include "checks_command.hpp"
 #include "commands.hpp"
 #include "controller/act/bundle.hpp"
 #include "controller/agent/ask_agents.hpp"
@@ -34,7 +33,6 @@ struct DiagnoseOptions {
   std::string bundle;  // the archive to write; empty: none
   bool all = false;
   bool json = false;
-  bool list = false;
   int deadline_seconds = 45;
 };
 
@@ -78,7 +76,7 @@ Seen collect_symptoms(const DiagnoseOptions& options, Access& access, const std:
   return seen;
 }
 
-model::ExitCode diagnose_cluster(const DiagnoseOptions& options) {
+model::ExitCode diagnose(const DiagnoseOptions& options) {
   const auto access = Access::open(options.access);
   if (!access) return refuse(access.error());
   if (const auto wrong = objection(options, **access)) return refuse({*wrong});
@@ -98,12 +96,6 @@ model::ExitCode diagnose_cluster(const DiagnoseOptions& options) {
   if (!written) return refuse({written.error()});
   std::cerr << "pgmahout: wrote " << options.bundle << "\n";
   return exit_code(diagnoses);
-}
-
-model::ExitCode diagnose(const DiagnoseOptions& options) {
-  if (!options.list) return diagnose_cluster(options);
-  std::cout << diagnoses_markdown();
-  return model::ExitCode::ok;
 }
 
 constexpr ports::Duration kHistoryTimeout{15000};
@@ -172,7 +164,6 @@ void add_diagnose(CLI::App& app, Action& action) {
   auto* about = command->add_option_group("about", "What to diagnose");
   about->add_option("node", options->node, "A single node");
   about->add_flag("--all", options->all, "The whole cluster");
-  about->add_flag("--list", options->list, "Print a table of all known diagnoses")->group("");
   about->require_option(1);
   add_access(*command, options->access);
   command->add_flag("--json", options->json, "Print the diagnosis as JSON");

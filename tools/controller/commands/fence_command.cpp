@@ -36,7 +36,6 @@ std::string question_of(const std::string& node, const model::Node* beside) {
          node + " will be discarded.";
 }
 
-// "beside" is sent only when needed, because older agents do not know it.
 nlohmann::json request_to_hold(const std::string& reason, const model::Node* beside) {
   nlohmann::json request{{"operation", "hold"}, {"reason", reason}};
   if (beside != nullptr) request["beside"] = beside->name;

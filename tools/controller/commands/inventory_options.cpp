@@ -78,11 +78,11 @@ std::unexpected<model::Error> no_answer(const std::string& why) {
 
 constexpr ports::Duration kResolveTimeout = std::chrono::minutes(2);
 
-// Reads the inventory as site.yml would: with the group_vars beside the playbook, and through
-// Ansible where our own reader is not enough.
+// Reads the inventory as site.yml would: with the directory of its plays as playbook_dir, and
+// through Ansible where our own reader is not enough.
 void use_ansible(inventory::LoadOptions& load) {
   if (const auto playbook = act::find_playbook({}, load.inventory); playbook)
-    load.playbook_directory = playbook->parent_path();
+    load.playbook_directory = playbook->parent_path() / "playbooks/parts";
   load.ask = [](const inventory::AnsibleQuestion& question) {
     const StatusLine asking("running Ansible to resolve this inventory");
     ports::SystemClock clock;

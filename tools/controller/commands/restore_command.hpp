@@ -79,22 +79,15 @@ class RestoreSteps {
     const auto step = model::field<std::string>(progress, "step", "");
     if (!step.empty()) {
       line_.reset();
-      step_ = step;
       std::cerr << node_ << ": " << step << "\n" << std::flush;
     } else if (progress.contains("work")) {
-      has_words_ = true;
       line_.emplace(node_ + ": " + model::field<std::string>(progress, "work", ""));
-    } else if (!has_words_) {
-      line_.emplace(
-          fmt::format("{}: {}, {} %", node_, step_, model::field(progress, "percent", 0)));
     }
   }
 
  private:
   std::string node_;
   bool silent_;
-  std::string step_;
-  bool has_words_ = false;  ///< an older agent tells only a percentage
   std::optional<StatusLine> line_;
 };
 

@@ -13,7 +13,6 @@
 #include "model/moment.hpp"
 #include "model/stored_password.hpp"
 #include "observe/backup_json.hpp"
-#include "ports/agent/client.hpp"
 #include "ports/salt.hpp"
 #include "ports/signal_stop.hpp"
 #include "render/saslprep.hpp"
@@ -144,7 +143,6 @@ class WholeRestore {
     const auto contents =
         ask_for_restore(options_, access_, primary, {{"operation", "contents"}},
                         ports::Deadline(access_.clock(), kRestorePromotionTimeout, stop_.token()));
-    saved_.has_older_agents = !contents && agent::is_unknown_operation(contents.error());
     present_.is_empty = contents && model::field(*contents, "empty", false);
     present_.is_copy = contents && model::field(*contents, "copy", false);
   }
@@ -170,18 +168,14 @@ class WholeRestore {
     if (!target) return std::unexpected(target.error());
     request_ = {*target, options_.source};
     request_.cluster = cluster_;
-    // An older agent would take the primary for one of the restored cluster.
-    request_.primary = saved_.has_older_agents && !options_.lost.empty() ? "" : from_;
+    request_.primary = from_;
     request_.moment = moment_;
     if (undone_) request_.timeline = std::to_string(undone_->timeline.number);
-    if (saved_.newest && !saved_.has_older_agents)
-      request_.replaced = observe::wal_end_to_json(saved_.newest->end);
+    if (saved_.newest) request_.replaced = observe::wal_end_to_json(saved_.newest->end);
     return agent::from_wire<agent::PlanAnswer>(order(to_wire(request_), kRestorePlanTimeout));
   }
 
   [[nodiscard]] std::string obstacle_to_undo(const agent::PlanAnswer& plan) const {
-    if (saved_.has_older_agents && (from_.empty() || !options_.lost.empty()))
-      return "the nodes have an older pgmahout, which cannot save their last WAL";
     auto found = plan.no_undo;
     // Another node may have saved the same WAL.
     if (saved_.failure.empty() || (found.empty() && saved_.newest)) return found;
@@ -248,11 +242,9 @@ class WholeRestore {
   }
 
   [[nodiscard]] model::Result<void> prepare() {
-    if (!saved_.has_older_agents) {
-      request_.verifiers = verifiers_of(access_.cluster());
-      request_.may_lose =
-          options_.allow_data_loss || !present_.no_undo.empty() || !options_.original.empty();
-    }
+    request_.verifiers = verifiers_of(access_.cluster());
+    request_.may_lose =
+        options_.allow_data_loss || !present_.no_undo.empty() || !options_.original.empty();
     auto answer = agent::from_wire<agent::RestoredAnswer>(
         order(to_wire(agent::PrepareRequest{request_}), kClusterRestoreTimeout));
     if (answer) return ask_once_more(answer->last_commit);

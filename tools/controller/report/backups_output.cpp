@@ -73,7 +73,6 @@ std::string clusters_text(const std::vector<model::StoredCluster>& clusters,
   for (const auto& cluster : clusters) {
     const auto name = to_string(cluster.identifier);
     text += name + (name == present ? " (this cluster)" : "") + "\n";
-    if (cluster.last_backup == 0) continue;  // an older node tells no more
     text += fmt::format("  PostgreSQL {}, {}{}\n  last backup {}, last write {}\n  nodes: {}\n",
                         cluster.major_version, human_bytes(cluster.bytes),
                         cluster.is_empty ? ", never had a table" : "", moment(cluster.last_backup),

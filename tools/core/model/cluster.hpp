@@ -255,7 +255,7 @@ struct Entrance {
   std::string address;           ///< of a load balancer, or the one that the hook moves
   std::string hook;              ///< the user's executable, on the controller
   bool follows_primary = false;  ///< otherwise it stays on any healthy node
-  bool left_to_pgpool = false;   ///< an older release has configured Pgpool-II to move it
+  bool left_to_pgpool = false;   ///< see migrations.cpp
 };
 
 /// The monitoring services that run on the nodes.

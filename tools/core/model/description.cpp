@@ -5,6 +5,7 @@
 #include <type_traits>
 
 #include "model/json.hpp"
+#include "model/migrations.hpp"
 #include "model/names.hpp"
 #include "model/private_value.hpp"
 
@@ -24,9 +25,9 @@ int format_of(const Cluster& cluster) {
   return std::ranges::all_of(cluster.nodes, is_plain) ? kFirstFormat : kFormatWithTags;
 }
 
-// Each field is named once, for writing and for reading. `visit.optional` is for a field that an
-// older release does not write, or that is left out if its third argument is false. It returns
-// whether the field is there. A missing field keeps its value.
+// Each field is named once, for writing and for reading. `visit.optional` is for a field that a
+// stored description may lack. It is left out if the third argument is false. It returns whether
+// the field is there. A missing field keeps its value.
 
 void stored_fields(HbaRule& rule, auto& visit) {
   visit("type", rule.type);
@@ -131,6 +132,7 @@ void stored_fields(Entrance& entrance, auto& visit) {
   visit("address", entrance.address);
   visit("hook", entrance.hook);
   visit("follows_primary", entrance.follows_primary);
+  visit.optional("left_to_pgpool", entrance.left_to_pgpool, entrance.left_to_pgpool);
 }
 
 void stored_fields(Patroni& patroni, auto& visit) {
@@ -176,7 +178,7 @@ void stored_fields(Monitoring& monitoring, auto& visit) {
   visit.optional("alertmanager_peer_port", monitoring.alertmanager_peer_port, has_prometheus);
 }
 
-// controller_port is omitted when it equals ssh_port, the only port that older tools know.
+// controller_port is omitted when it equals ssh_port.
 bool has_other_way_in(const model::Node& node) {
   constexpr std::uint16_t kUsual = 22;
   const auto port = node.controller_port == 0 ? kUsual : node.controller_port;
@@ -209,33 +211,6 @@ void stored_fields(Node& node, auto& visit) {
     node.controller_port = node.ssh_port;
 }
 
-// Version 0.1.0 writes only "restart_first", and its tools still read that key during an upgrade.
-void restart_fields(Restart& restart, auto& visit) {
-  bool restarts_first = restart != Restart::never;
-  visit("restart_first", restarts_first);
-  if (!visit.optional("restart", restart))
-    restart = restarts_first ? Restart::first : Restart::never;
-}
-
-// Version 0.2.0 writes no "stack". Its tools go by the key "patroni".
-void stack_fields(Cluster& cluster, auto& visit) {
-  visit("pgpool", cluster.pgpool);
-  const bool has_patroni =
-      visit.optional("patroni", cluster.patroni, cluster.stack == Stack::patroni);
-  if (!visit.optional("stack", cluster.stack))
-    cluster.stack = has_patroni ? Stack::patroni : Stack::pgpool;
-}
-
-// Releases without "entrance" tie the virtual IP to the manager's leader. Their pgpool.conf says
-// so too, and stays until site.yml runs, also if the programs are updated first.
-void entrance_fields(Cluster& cluster, auto& visit) {
-  auto& entrance = cluster.entrance;
-  if (!cluster.proxy.wanted || visit.optional("entrance", entrance, !entrance.left_to_pgpool))
-    return;
-  entrance.left_to_pgpool = cluster.stack == Stack::pgpool;
-  entrance.follows_primary = !entrance.left_to_pgpool;
-}
-
 void stored_fields(Cluster& cluster, auto& visit) {
   visit("name", cluster.name);
   visit("vip", cluster.vip);
@@ -252,14 +227,16 @@ void stored_fields(Cluster& cluster, auto& visit) {
   visit("guard_timers", cluster.guard_timers);
   visit("postgresql", cluster.postgresql);
   visit("nodes", cluster.nodes);
-  restart_fields(cluster.restart, visit);
-  stack_fields(cluster, visit);
-  if (!visit.optional("tls", cluster.tls.mode)) cluster.tls.mode = TlsMode::off;
+  visit("restart", cluster.restart);
+  visit("stack", cluster.stack);
+  visit("pgpool", cluster.pgpool);
+  visit.optional("patroni", cluster.patroni, cluster.stack == Stack::patroni);
+  visit("tls", cluster.tls.mode);
   visit.optional("slowness", cluster.slowness, cluster.slowness > 1);
   visit.optional("adopt", cluster.adopt, !cluster.adopt.empty());
   cluster.proxy.wanted = visit.optional("proxy", cluster.proxy, cluster.proxy.wanted);
   cluster.pooler.wanted = visit.optional("pooler", cluster.pooler, cluster.pooler.wanted);
-  entrance_fields(cluster, visit);
+  if (cluster.proxy.wanted) visit("entrance", cluster.entrance);
   visit.optional("other_networks", cluster.other_networks, !cluster.other_networks.empty());
   visit.optional("kubernetes_networks", cluster.kubernetes.networks,
                  !cluster.kubernetes.networks.empty());
@@ -369,7 +346,8 @@ Cluster cluster_from_json(const json& object) {
       format < kFirstFormat || format > kFormatWithTags)
     throw std::out_of_range("its format is of another version of pgmahout");
   Cluster cluster;
-  const FieldReader reader(object);
+  const json current = migrated_description(object);
+  const FieldReader reader(current);
   stored_fields(cluster, reader);
   std::ranges::sort(cluster.nodes, {}, &Node::id);
   return cluster;

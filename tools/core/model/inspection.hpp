@@ -22,7 +22,7 @@ struct Facts {
   std::int64_t memory_mb = 0;
   std::string interface;  ///< the network device that holds the node's address; empty: none does
   std::vector<std::string> ssh_host_keys;  ///< "ssh-ed25519 AAAA...", without comment
-  std::int64_t disk_mb = 0;                ///< as site.yml has found it; older agents do not tell
+  std::int64_t disk_mb = 0;                ///< as site.yml has found it
 };
 
 /// One row of pg_settings.
@@ -144,7 +144,7 @@ using Equipment = std::map<std::string, std::vector<std::string>>;
 struct NodeInspection {
   NodeReport report;
   Facts facts;
-  std::string architecture;                   ///< "x86_64"; empty from an older agent
+  std::string architecture;                   ///< "x86_64"
   std::vector<std::string> addresses;         ///< every IP address that the node holds now
   std::string pgpool_node_id;                 ///< content of that file; empty: no such file
   std::map<std::string, std::string> kernel;  ///< sysctl's name: the kernel's value now

@@ -47,8 +47,8 @@ struct SlotUse {
   bool active = false;
   std::string wal_status;                      ///< reserved, extended, unreserved, lost
   std::optional<std::int64_t> retained_bytes;  ///< WAL that is kept for it
-  bool logical = false;                        ///< older agents do not say
-  bool failover = false;                       ///< PostgreSQL may copy it to standbys
+  bool logical = false;
+  bool failover = false;  ///< PostgreSQL may copy it to standbys
   /// It is or was such a copy; before 17: it has its snapshot. A physical one: it is a usable copy.
   bool synced = false;
   bool confirms = false;                         ///< its client counts as a synchronous standby
@@ -193,7 +193,7 @@ struct NodeReport {
   std::optional<PendingRestore> going_back;  ///< none: no restore in progress
   std::optional<int> pool_free;  ///< clients that Pgpool-II can still take; none: it does not run
   std::vector<std::string> keeps_out;           ///< why this sshd would reject the nodes' user
-  std::map<std::string, std::string> settings;  ///< see deployed_settings; older nodes report none
+  std::map<std::string, std::string> settings;  ///< see deployed_settings
   bool rejects = false;                         ///< the server runs, and answers with an error
   std::vector<Trouble> troubles;
   bool ran_as_primary = false;  ///< by its control file; only of a server that runs and is silent

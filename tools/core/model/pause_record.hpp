@@ -27,9 +27,6 @@ struct Pause {
   bool operator==(const Pause&) const = default;
 };
 
-/// The owner of a pause that names none. Releases up to 0.3.0 told their pauses by these reasons.
-[[nodiscard]] std::string owner_by_reason(const std::string& reason);
-
 /// The record's text.
 [[nodiscard]] std::string to_text(const Pause& pause);
 

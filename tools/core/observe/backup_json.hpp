@@ -14,7 +14,6 @@ namespace pgmahout::observe {
 /// {"backups":[...],"holes":[[FROM,TO] ...]}
 [[nodiscard]] nlohmann::json backups_to_json(const model::StoredBackups& backups,
                                              const model::BackupHoles& holes);
-/// Empty for an older agent, which reports no holes.
 [[nodiscard]] model::Result<model::BackupHoles> holes_from_json(const nlohmann::json& document);
 [[nodiscard]] model::Result<model::StoredBackups> backups_from_json(const nlohmann::json& document);
 

@@ -12,14 +12,13 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerState, in_recovery, system_identifier, 
                                    sender_port, follows_host, follows, followed_host, followed)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StandbyRow, name, state, sync_state, lag_bytes, lag_ms,
                                    sent_lag_bytes, write_lag_bytes, flush_lag_bytes)
-// Older agents omit `logical` and what follows.
+// `status` also reads the reports of the release before, so a new field must be optional.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SlotUse, name, active, wal_status, retained_bytes,
                                                 logical, failover, synced, confirms, xmin_age,
                                                 catalog_xmin_age)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerReport, state, version, replay_paused, replay_age_ms,
                                    synchronous_names, standbys, slots)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeNote, at, from, to, loss)
-// Older agents omit some of these fields.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(BackupNote, kind, ended, failing_since, why,
                                                 wal_waits_since, why_it_waits, waiting_bytes,
                                                 room_ends, dropped, surveyed, since, hole_from,
@@ -40,10 +39,9 @@ namespace pgmahout::observe {
 
 namespace {
 
-// The parts of a report that came after version 1 of the protocol. An older agent omits them. Both
-// directions use this list, so a new part is one line here.
+// A report may lack these parts. Both directions use this list, so a new part is one line here.
 template <typename Report, typename Visit>
-void each_later_part(Report& report, const Visit& visit) {
+void each_optional_part(Report& report, const Visit& visit) {
   visit("ways", report.links);
   visit("keeps_out", report.keeps_out);
   visit("settings", report.settings);
@@ -88,19 +86,6 @@ Value exact_field_if_any(const nlohmann::json& answer, const char* name) {
   return answer.contains(name) ? exact_field<Value>(answer, name) : Value{};
 }
 
-// Version 1 of the protocol has only these fields of a running server. They lack its lineage.
-model::ServerState first_fields_of(const nlohmann::json& answer) {
-  return {.in_recovery = answer.at("in_recovery"),
-          .system_identifier = answer.at("system_identifier"),
-          .timeline = {exact_field<std::uint32_t>(answer, "timeline")},
-          .write = answer.at("write_lsn"),
-          .receive = answer.at("receive_lsn"),
-          .replay = answer.at("replay_lsn"),
-          .receiving = answer.at("receiving"),
-          .sender_host = answer.at("sender_host"),
-          .sender_port = exact_field<int>(answer, "sender_port")};
-}
-
 model::StoppedServer stopped_server_of(const nlohmann::json& answer) {
   model::StoppedServer server{
       .has_data = exact_field_if_any<bool>(answer, "has_data"),
@@ -120,16 +105,13 @@ struct ServerAnswer {
 };
 
 void from_json(const nlohmann::json& answer, ServerAnswer& to) {
-  if (!exact_field<bool>(answer, "running"))
+  if (!exact_field<bool>(answer, "running")) {
     to.node.stopped = stopped_server_of(answer);
-  else if (answer.contains("state"))
-    to.node.server = answer["state"].get<model::ServerState>();
-  else
-    to.node.server = first_fields_of(answer);
-  if (auto& server = to.node.server) {
-    server->knows_of_alone = exact_field_if_any<bool>(answer, "knows_of_alone");
-    server->is_survivor = exact_field_if_any<bool>(answer, "is_survivor");
+    return;
   }
+  auto& server = to.node.server.emplace(answer.at("state").get<model::ServerState>());
+  server.knows_of_alone = exact_field_if_any<bool>(answer, "knows_of_alone");
+  server.is_survivor = exact_field_if_any<bool>(answer, "is_survivor");
 }
 
 struct ReportAnswer {
@@ -138,8 +120,7 @@ struct ReportAnswer {
 
 void from_json(const nlohmann::json& answer, ReportAnswer& to) {
   answer.get_to(to.report);
-  if (auto& pause = to.report.pause) pause->owner = model::owner_by_reason(pause->reason);
-  each_later_part(to.report, [&](const char* name, auto& part) {
+  each_optional_part(to.report, [&](const char* name, auto& part) {
     if (answer.contains(name)) answer[name].get_to(part);
   });
 }
@@ -148,15 +129,6 @@ void from_json(const nlohmann::json& answer, ReportAnswer& to) {
 
 nlohmann::json server_to_json(const model::ServerState& state) {
   return {{"running", true},
-          {"in_recovery", state.in_recovery},
-          {"system_identifier", state.system_identifier},
-          {"timeline", state.timeline.number},
-          {"write_lsn", state.write},
-          {"receive_lsn", state.receive},
-          {"replay_lsn", state.replay},
-          {"receiving", state.receiving},
-          {"sender_host", state.sender_host},
-          {"sender_port", state.sender_port},
           {"knows_of_alone", state.knows_of_alone},
           {"is_survivor", state.is_survivor},
           {"state", state}};
@@ -182,7 +154,7 @@ model::Result<model::NodeState> server_from_json(const nlohmann::json& document)
 
 nlohmann::json report_to_json(const model::NodeReport& report) {
   nlohmann::json document = report;
-  each_later_part(report, [&](const char* name, const auto& part) {
+  each_optional_part(report, [&](const char* name, const auto& part) {
     if (nlohmann::json value = part; !value.is_null()) document[name] = std::move(value);
   });
   return document;

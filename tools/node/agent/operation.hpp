@@ -5,11 +5,9 @@
 #include <nlohmann/json.hpp>
 #include <span>
 #include <string_view>
-#include <utility>
 
 #include "node/act/context.hpp"
 #include "node/agent/request.hpp"
-#include "node/ports/backups.hpp"
 
 namespace pgmahout::agent {
 
@@ -23,14 +21,6 @@ struct Session {
     return [this](const std::string& step) { progress({{"step", step}}); };
   }
 };
-
-/// Sends each new percentage as progress. It must not outlive the session.
-[[nodiscard]] inline ports::OnBackupProgress on_percent(const Session& session) {
-  return [&session, last = -1](const ports::BackupProgress& progress) mutable {
-    if (std::exchange(last, progress.percent) != progress.percent)
-      session.progress({{"percent", progress.percent}});
-  };
-}
 
 /// The sender of a request. The controller logs in with its own account and runs the agent by sudo.
 /// `node` is a login with another node's key, which commands also use when they run on a node.

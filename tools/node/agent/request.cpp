@@ -26,14 +26,12 @@ model::Result<int> read_deadline(const nlohmann::json& json) {
 }
 
 model::Result<std::string> read_operation(const nlohmann::json& json) {
-  const auto version = json.find("version");
-  if (version == json.end() || *version != kProtocolVersion)
-    return invalid(
-        fmt::format("this agent speaks version {} of the protocol only", kProtocolVersion));
-  const auto operation = json.find("operation");
-  if (operation == json.end() || !operation->is_string())
-    return invalid("the request names no \"operation\"");
-  return operation->get<std::string>();
+  auto operation = model::field<std::string>(json, "operation", "");
+  if (operation.empty()) return invalid("the request names no \"operation\"");
+  if (const auto version = json.value("version", nlohmann::json());
+      version != PGMAHOUT_VERSION && version != version_for(operation))
+    return std::unexpected(other_version(""));
+  return operation;
 }
 
 }  // namespace

@@ -15,8 +15,8 @@ namespace pgmahout::agent {
 /// instead of guessing: a misread "replace" would destroy a data directory.
 class Request {
  public:
-  /// Parses one JSON object of version 1 with an operation and an optional deadline in seconds (1
-  /// to 86400).
+  /// Parses one JSON object with an operation, its version, and an optional deadline in seconds
+  /// (1 to 86400).
   [[nodiscard]] static model::Result<Request> parse(std::string_view text);
 
   [[nodiscard]] const std::string& operation() const { return operation_; }

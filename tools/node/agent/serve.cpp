@@ -188,7 +188,7 @@ int serve(const act::LocalNodeOptions& options, Caller caller, spdlog::logger& l
     const bool sent = write_line({{"result", *result}}, to_write);
     return to_int(sent ? model::ExitCode::ok : model::ExitCode::incomplete);
   }
-  if (!write_line({{"error", to_json(result.error())}}, to_write))
+  if (!write_line({{"error", to_json(result.error())}, {"version", PGMAHOUT_VERSION}}, to_write))
     log.error("{}", to_string(result.error()));
   return to_int(model::exit_code(result.error().kind));
 }

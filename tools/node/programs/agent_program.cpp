@@ -16,8 +16,7 @@ namespace pgmahout {
 namespace {
 
 // The variable is set by the forced command of a node's SSH key, which the key's holder cannot
-// change. An older agent ignores the variable, unlike an argument, so the keys can be updated
-// before the agent.
+// change.
 agent::Caller take_caller() {
   constexpr const char* kVariable = "PGMAHOUT_ASKER";
   const char* named = std::getenv(kVariable);

@@ -195,7 +195,7 @@ inline constexpr auto kPreconditionRules = std::to_array<PreconditionRule>({
      "name a newer major version with --to; on other systems, dump the data and load them into a "
      "new cluster"},
     {"upgrade.agents", "every node answers, and can take part", "each has both versions",
-     "see pgmahout status; a node with an older pgmahout needs site.yml first"},
+     "see pgmahout status; a node with another version of pgmahout needs site.yml first"},
     {"upgrade.same_version", "the nodes have the controller's version of pgmahout",
      "the new version's files are written for it", "run site.yml"},
     {"upgrade.lost", "--lost names an unreachable node of a switch that was cut off",

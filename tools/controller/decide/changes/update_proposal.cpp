@@ -55,11 +55,6 @@ std::string package_version(const PackageReport& packages, const std::string& pa
   return found == packages.installed.end() ? "" : found->second;
 }
 
-std::string own_package_version(const PackageReport& packages) {
-  const auto version = package_version(packages, kOwnPackage);
-  return version.empty() ? package_version(packages, "pgmahout") : version;
-}
-
 /// The input of the preconditions.
 struct UpdateSituation {
   const UpdateRequest& request;
@@ -109,7 +104,7 @@ NodeUpdate node_update(const UpdateSituation& situation, const Node& node) {
   const auto& own = situation.request.own;
   if (!own.version.empty() && own.sha256 != packages->marker) {
     update.packages.push_back(
-        {kOwnPackage, own_package_version(*packages), own.version, "this machine"});
+        {kOwnPackage, package_version(*packages, kOwnPackage), own.version, "this machine"});
     update.pgmahout = true;
   }
   return update;
@@ -272,7 +267,7 @@ Precondition versions_agree(const UpdateSituation& situation) {
 Precondition no_downgrade(const UpdateSituation& situation) {
   const auto& own = situation.request.own;
   return on_each_machine(situation, "update.no_downgrade", [&](const PackageReport& packages) {
-    const auto version = own_package_version(packages);
+    const auto version = package_version(packages, kOwnPackage);
     const bool newer =
         !own.version.empty() && version_numbers(version) > version_numbers(own.version);
     return newer ? "it has " + version + ", this machine has " + own.version : "";

@@ -18,9 +18,9 @@ constexpr ports::Duration kCancelTimeout{5000};
 // Parses the agent's output line by line.
 class Conversation {
  public:
-  Conversation(const std::string& node, const ports::Deadline& deadline,
+  Conversation(const std::string& node, bool is_lasting, const ports::Deadline& deadline,
                const OnProgress& on_progress)
-      : node_(node), deadline_(deadline), on_progress_(on_progress) {}
+      : node_(node), is_lasting_(is_lasting), deadline_(deadline), on_progress_(on_progress) {}
 
   void hear(std::string_view line) {
     const auto json = from_protocol_line(line);
@@ -33,14 +33,20 @@ class Conversation {
     if (const auto found = json.find("progress"); found != json.end() && on_progress_)
       on_progress_(*found);
     if (const auto found = json.find("result"); found != json.end()) answer_ = result(*found);
-    if (const auto found = json.find("error"); found != json.end())
-      answer_ = std::unexpected(error_from_json(*found, node_));
+    if (json.contains("error")) answer_ = std::unexpected(error_in(json));
   }
   [[nodiscard]] const std::optional<model::Result<nlohmann::json>>& answer() const {
     return answer_;
   }
 
  private:
+  [[nodiscard]] model::Error error_in(const nlohmann::json& line) const {
+    auto error = error_from_json(line["error"], node_);
+    const bool is_ours = model::field<std::string>(line, "version", "") == PGMAHOUT_VERSION;
+    return is_lasting_ || is_ours || error.kind != model::ErrorKind::invalid ? error
+                                                                             : other_version(node_);
+  }
+
   // Every operation returns an object, and callers rely on that.
   [[nodiscard]] model::Result<nlohmann::json> result(const nlohmann::json& found) const {
     if (found.is_object()) return model::Result<nlohmann::json>(std::in_place, found);
@@ -51,6 +57,7 @@ class Conversation {
   }
 
   const std::string& node_;
+  bool is_lasting_;
   const ports::Deadline& deadline_;
   const OnProgress& on_progress_;
   std::optional<model::Result<nlohmann::json>> answer_;
@@ -72,9 +79,10 @@ model::Error no_agent(const ports::ShellResult& result, const ports::Target& tar
 model::Result<nlohmann::json> Client::call(const ports::Target& target, nlohmann::json request,
                                            const ports::Deadline& deadline,
                                            const OnProgress& on_progress) {
-  request["version"] = kProtocolVersion;
+  const auto operation = model::field<std::string>(request, "operation", "");
+  request["version"] = version_for(operation);
   request["deadline"] = std::clamp<std::int64_t>(deadline.remaining().count() / 1000, 1, 86400);
-  Conversation conversation(target.node, deadline, on_progress);
+  Conversation conversation(target.node, is_lasting(operation), deadline, on_progress);
   const ports::Command command{
       .argv = argv_,
       .input = model::to_line(request) + "\n",
@@ -97,9 +105,6 @@ model::Result<nlohmann::json> Client::call_as_job(const ports::Target& target,
   const auto listening =
       deadline.telling([&](const std::string& /*words*/) { heard = clock.now(); });
   auto answer = call(target, job, listening, on_progress);
-  // An older agent refuses the field before it does anything.
-  if (!heard && !answer && answer.error().what.contains("no field \"job\""))
-    return call(target, request, deadline, on_progress);
   if (!heard) return answer;
   for (auto cut = clock.now();
        is_cut_off_ && !deadline.over() && clock.since(cut) < kLongestBreak;) {
@@ -114,10 +119,6 @@ model::Result<nlohmann::json> Client::call_as_job(const ports::Target& target,
     answer.error().hint =
         "the node may be going on with it: see pgmahout status, or run it again to wait for it";
   return answer;
-}
-
-bool is_unknown_operation(const model::Error& error) {
-  return error.kind == model::ErrorKind::invalid && error.what.contains("knows no operation");
 }
 
 ports::Target peer_target(const model::Layout& layout, const model::Node& node) {

@@ -39,9 +39,6 @@ class Client {
   bool is_cut_off_ = false;  ///< the last call lost its connection, or its time
 };
 
-/// Whether the agent answered that it does not know the operation, because its version is older.
-[[nodiscard]] bool is_unknown_operation(const model::Error& error);
-
 /// A node as the other nodes reach it: with the key of the OS user postgres.
 [[nodiscard]] ports::Target peer_target(const model::Layout& layout, const model::Node& node);
 

@@ -20,7 +20,7 @@ class HeldLease {
       : wish_(wish), runner_(runner), clock_(clock) {}
 
   // In the order of the nodes, so that the first node decides between two that ask at once. A node
-  // that does not answer, or has an older agent, is left out.
+  // that does not answer is left out.
   [[nodiscard]] model::Result<void> take(const ports::Deadline& deadline) {
     for (const auto* node : wish_.nodes) {
       model::Result<nlohmann::json> answer;

@@ -12,7 +12,7 @@
 #include "model/json.hpp"
 
 // A message is a struct whose tuple kFields names its members on the wire. An empty std::optional
-// is left out, because an older agent refuses a field that it does not know.
+// is left out.
 namespace pgmahout::agent {
 
 template <typename Message, typename Value>

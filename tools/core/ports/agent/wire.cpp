@@ -37,6 +37,33 @@ constexpr unsigned kPartBits = 6;
 
 }  // namespace
 
+bool is_lasting(std::string_view operation) {
+  constexpr auto kOfFailover = std::to_array<std::string_view>(
+      {"beliefs", "catch-up", "failover", "fence", "lease", "observe", "rehearse", "rejoin",
+       "release", "start", "timeline", "unfence", "vip-drop", "vip-take", "witness-freeze",
+       "witness-wal", "work"});
+  constexpr auto kOfStatusAndUpdate =
+      std::to_array<std::string_view>({"pause", "pooler-hold", "pooler-release", "resume", "status",
+                                       "switchover", "unlogged", "ways"});
+  // site.yml does not run before these have ended.
+  constexpr auto kOfOpenUpgradeOrMove =
+      std::to_array<std::string_view>({"hold", "move", "upgrade"});
+  return std::ranges::contains(kOfFailover, operation) ||
+         std::ranges::contains(kOfStatusAndUpdate, operation) ||
+         std::ranges::contains(kOfOpenUpgradeOrMove, operation);
+}
+
+nlohmann::json version_for(std::string_view operation) {
+  return is_lasting(operation) ? nlohmann::json(kLastingVersion) : nlohmann::json(PGMAHOUT_VERSION);
+}
+
+model::Error other_version(const std::string& node) {
+  return {.kind = ErrorKind::refused,
+          .what = "the node has another version of pgmahout: run site.yml",
+          .node = node,
+          .hint = "if that cannot run now, use the version that the node has"};
+}
+
 std::string_view kind_name(ErrorKind kind) {
   for (const auto& [each, name] : kKinds)
     if (each == kind) return name;

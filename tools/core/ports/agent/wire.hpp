@@ -8,8 +8,18 @@
 
 namespace pgmahout::agent {
 
-/// The only version of the protocol there is.
-inline constexpr int kProtocolVersion = 1;
+/// The "version" of a lasting request. Any other request has pgmahout's own version there.
+inline constexpr int kLastingVersion = 1;
+
+/// Whether the request and its answer keep their form from one release to the next, because they
+/// are needed while the nodes run both.
+[[nodiscard]] bool is_lasting(std::string_view operation);
+
+/// The "version" of a request for that operation.
+[[nodiscard]] nlohmann::json version_for(std::string_view operation);
+
+/// The refusal of any other request between two versions.
+[[nodiscard]] model::Error other_version(const std::string& node);
 
 /// Any request may have this field. If it is true, the backups are those of the second repository.
 inline constexpr const char* kSecondRepositoryField = "second_repository";

@@ -77,8 +77,7 @@ model::Result<Aside> bring_back(const Context& context, ports::Backups& backups,
     return std::unexpected(done.error());
   PrivateServer server(context, order.directory);
   order.on_step("copying the data back");
-  if (auto done = restore_files(context, backups, cluster, *source,
-                                {.directory = server.data(), .on_progress = order.on_progress});
+  if (auto done = restore_files(context, backups, cluster, *source, {.directory = server.data()});
       !done)
     return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");

@@ -19,7 +19,6 @@ struct AsideOrder {
   model::RestoreTarget target;
   std::function<void(const std::string& step)> on_step = [](const std::string&) {};
   std::function<void()> on_missing_wal = [] {};  ///< the primary's last WAL did not arrive
-  ports::OnBackupProgress on_progress = [](const ports::BackupProgress&) {};
 };
 
 /// The restored data, with a private server running on them.

@@ -48,9 +48,8 @@ model::Result<void> back_up(const Context& context, ports::Backups& backups,
     return oldest.empty() || oldest != before;
   });
   WorkReport report(watched, Work::backup, "backing up");
-  order.on_progress = [&, also = order.on_progress](const ports::BackupProgress& progress) {
+  order.on_progress = [&](const ports::BackupProgress& progress) {
     report.tell(progress.bytes, progress.total);
-    also(progress);
   };
   auto done = backups.make(cluster, order, watched.deadline);
   if (done || done.error().kind != model::ErrorKind::no_answer || oldest.empty()) return done;

@@ -18,7 +18,7 @@ constexpr ports::Duration kNoteTimeout{30000};
 constexpr std::chrono::seconds kSilenceOfTheLost{150};
 constexpr ports::Duration kNeighbourPoll{15000};
 
-// An empty object if there is no note, as for a cluster of an older release.
+// An empty object if there is no note.
 model::Result<nlohmann::json> read_note(const Context& context, ports::Backups& backups,
                                         const model::SystemIdentifier& cluster) {
   const auto text = backups.read(cluster, kNoteName, context.deadline.within(kNoteTimeout));

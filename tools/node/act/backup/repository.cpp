@@ -35,9 +35,8 @@ model::Result<void> copy_back(const Context& context, ports::Backups& backups,
                               std::uint64_t bytes) {
   const Context bounded = within(context, kLongestStandstill);
   WorkReport report(bounded, Work::restore, "restoring the files");
-  order.on_progress = [&, also = order.on_progress](const ports::BackupProgress& progress) {
+  order.on_progress = [&](const ports::BackupProgress& progress) {
     report.tell(progress.bytes, bytes);
-    also(progress);
   };
   return backups.restore(cluster, order, bounded.deadline);
 }

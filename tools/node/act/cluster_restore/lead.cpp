@@ -140,11 +140,10 @@ class Lead {
     return {};
   }
 
-  // An undo needs it. An older agent knows neither field.
+  // An undo needs it.
   [[nodiscard]] model::Result<void> keep_last_wal(const model::Node& node, bool is_unclean) const {
-    nlohmann::json request{{"operation", "last-wal"}};
-    if (is_unclean) request["unclean"] = true;
-    if (left_.may_lose) request["may_lose"] = true;
+    const nlohmann::json request{
+        {"operation", "last-wal"}, {"unclean", is_unclean}, {"may_lose", left_.may_lose}};
     return model::without_value(order(node, request, kLastWalTimeout));
   }
 

@@ -32,7 +32,7 @@ constexpr ports::Duration kLoginTimeout{2000};
 
 std::string home(const Context& context) { return context.layout.state + "/going_back"; }
 
-// An older controller does not say what is replaced, and the newest timeline is the best guess.
+// If no node can tell what is replaced, the newest timeline is the best guess.
 model::PendingRestore abandoned_by_restore(const Order& order, const RestoreSource& source) {
   const auto replaced = order.replaced.value_or(model::WalEnd{order.cluster, {source.newest, {}}});
   return {.moment = order.moment,
@@ -164,8 +164,7 @@ model::Result<std::string> replace_data(const Context& context, ports::Backups& 
                           .in_place = true,
                           .processes = processes,
                           .wal_link = *wal,
-                          .own_tablespaces = own_places(context).tablespaces,
-                          .on_progress = order.on_progress});
+                          .own_tablespaces = own_places(context).tablespaces});
   if (!done) return std::unexpected(done.error());
   order.on_step("replaying what was written after the backup");
   return replay(context, source, order);

@@ -22,7 +22,6 @@ struct Order {
   bool is_copy = false;                            ///< the restored data become a new cluster
   std::map<std::string, model::Secret> verifiers;  ///< today's passwords of the inventory's users
   std::function<void(const std::string& step)> on_step = [](const std::string&) {};
-  ports::OnBackupProgress on_progress = [](const ports::BackupProgress&) {};
 
   /// Whether the cluster returns to its own past.
   [[nodiscard]] bool is_own() const { return !is_copy && replaced && replaced->cluster == cluster; }

@@ -32,7 +32,6 @@ std::string Doors::own_text() const {
                          {"hears_holder", own_->hears_holder}});
 }
 
-// An older guard knows no such path, and counts as silent.
 void Doors::ask(const Context& context, const model::Node& node) {
   const auto answer = context.http->send(
       {.url = url_at(node.address, context.cluster.proxy.health_port, kDoorPath)},

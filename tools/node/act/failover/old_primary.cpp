@@ -39,7 +39,7 @@ model::Error still_writes(model::Error error) {
 // request has none.
 model::Result<void> fence_by_sql(const Context& context, const model::Node& node,
                                  nlohmann::json request) {
-  request["version"] = agent::kProtocolVersion;
+  request["version"] = agent::kLastingVersion;
   const auto target = superuser_at(context, node);
   const std::string program = "setsid -f " + context.layout.libexec + "/node";
   const auto started = ports::query(context.sql, target,

@@ -27,7 +27,7 @@ inline constexpr const char* kLoopback = "127.0.0.1";
 [[nodiscard]] model::Result<model::BackendViews> ask_pgpool_view(const Context& context);
 
 /// The view of that node's Pgpool-II, fetched through its agent because PCP is not reachable over
-/// the network. Errors: no answer, or the agent is too old for this operation.
+/// the network. Errors: no answer.
 [[nodiscard]] model::Result<model::BackendViews> ask_pgpool_view_of(const Context& context,
                                                                     const model::Node& node);
 

@@ -55,8 +55,7 @@ model::Link try_agent_login(const Context& context, ports::Shell& shell, const m
   const auto answer =
       client.call(target, {{"operation", "rehearse"}}, context.deadline.within(kLinkTestTimeout));
   model::Link link{.to = node.name, .by = "ssh", .tried = uptime(context)};
-  // An older agent cannot rehearse, but it accepted the login and answered.
-  if (answer || agent::is_unknown_operation(answer.error())) return link;
+  if (answer) return link;
   const auto& error = answer.error();
   link.obstacle = error.what;
   link.next = remedy(error);

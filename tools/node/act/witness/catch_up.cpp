@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "model/byte_text.hpp"
 #include "model/parse.hpp"
 #include "node/act/ask_nodes.hpp"
 #include "node/act/long_work.hpp"
@@ -26,14 +25,11 @@ std::unexpected<model::Error> cannot_catch_up(const std::string& what) {
 }
 
 model::Result<model::Lsn> take(const Context& context, const nlohmann::json& answer) {
-  auto bytes = answer.contains("raw")
-                   ? model::field<std::string>(answer, "raw", "")
-                   : model::from_base64(model::field<std::string>(answer, "bytes", "?"));
   const ports::WalPiece piece{
       .timeline = {model::field<std::uint32_t>(answer, "timeline", 0)},
       .from = {model::field<std::uint64_t>(answer, "from", 0)},
       .segment_bytes = model::field<std::uint32_t>(answer, "segment_bytes", 0),
-      .bytes = std::move(bytes).value_or("")};
+      .bytes = model::field<std::string>(answer, "raw", "")};
   const model::Lsn to{model::field<std::uint64_t>(answer, "to", 0)};
   if (piece.bytes.empty() || piece.timeline.number == 0 || piece.segment_bytes == 0 ||
       piece.from.bytes + piece.bytes.size() != to.bytes)
@@ -101,24 +97,8 @@ model::Result<nlohmann::json> next_piece(const Context& context, const ports::Wa
   nlohmann::json piece{
       {"timeline", file.timeline.number}, {"from", from.bytes},    {"to", to.bytes},
       {"is_last", to == stock.end->lsn},  {"segment_bytes", size}, {"histories", histories}};
-  if (wish.stream_ms)
-    piece["raw"] = *std::move(bytes);
-  else
-    piece["bytes"] = model::to_base64(*bytes);
+  piece["raw"] = *std::move(bytes);
   return piece;
-}
-
-// Each piece of an older witness costs a call.
-model::Result<model::Lsn> fetch_by_pieces(const Context& context, const model::Node& witness,
-                                          WalWish wish) {
-  for (const auto slice = context.deadline.within(kFetchSlice);; wish.timeline.reset()) {
-    auto request = agent::to_wire(wish);
-    request["operation"] = "witness-wal";
-    const auto answer = ask_agent(within(context, kPieceTimeout), witness, request);
-    const auto reached = answer ? take(context, *answer) : std::unexpected(answer.error());
-    if (!reached || slice.over() || model::field(*answer, "is_last", true)) return reached;
-    wish.from = reached->bytes;
-  }
 }
 
 }  // namespace
@@ -131,7 +111,7 @@ model::Result<nlohmann::json> hand_out(const Context& context, WalWish wish,
   const auto slice = context.deadline.strictly_within(ports::Duration{wish.stream_ms.value_or(0)});
   for (;; wish.timeline.reset()) {
     auto piece = next_piece(context, stock, stored->record.segment_bytes, wish);
-    if (!piece || !wish.stream_ms) return piece;
+    if (!piece) return piece;
     send(*piece);
     context.deadline.note_progress();
     if (slice.over() || model::field(*piece, "is_last", true)) return nlohmann::json::object();
@@ -158,8 +138,6 @@ model::Result<model::Lsn> fetch(const Context& context, WalWish wish) {
       });
   if (reached) return *reached;
   if (answer) return cannot_catch_up("the witness has sent no WAL");
-  if (answer.error().kind == model::ErrorKind::invalid)
-    return fetch_by_pieces(context, *witness, wish);
   return std::unexpected(answer.error());
 }
 

@@ -18,7 +18,7 @@ struct WalWish {
   std::uint64_t from = 0;
   /// The standby's, in the first wish only: the answer then brings what a change of timeline needs.
   std::optional<std::uint32_t> timeline;
-  /// To the witness: send piece after piece for so long, as progress. The answer has no WAL then.
+  /// To the witness: send piece after piece for so long.
   std::optional<std::int64_t> stream_ms;
 
   static constexpr std::tuple kFields{agent::MessageField{"from", &WalWish::from},
@@ -26,7 +26,7 @@ struct WalWish {
                                       agent::MessageField{"stream_ms", &WalWish::stream_ms}};
 };
 
-/// On the witness: the next piece of its WAL, as its agent sends it.
+/// On the witness: sends the next pieces of its WAL as progress.
 [[nodiscard]] model::Result<nlohmann::json> hand_out(const Context& context, WalWish wish,
                                                      const agent::OnProgress& send);
 

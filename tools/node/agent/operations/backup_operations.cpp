@@ -57,7 +57,7 @@ model::Result<nlohmann::json> backup(const Request& request, const Session& sess
   setpriority(PRIO_PROCESS, 0, kNiceness);
   auto place = act::backups_of(context);
   const auto made = act::make_backup(context, place, *primary == nullptr ? context.self : **primary,
-                                     {.kind = *kind, .on_progress = on_percent(session)});
+                                     {.kind = *kind});
   if (!made) return std::unexpected(made.error());
   return observe::backup_to_json(*made);
 }

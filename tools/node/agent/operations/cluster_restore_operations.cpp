@@ -70,7 +70,6 @@ model::Result<Order> order_in(const Request& request, const Session& session,
               .moment = asked->moment,
               .is_copy = source.is_foreign()};
   order.on_step = session.on_step();
-  order.on_progress = on_percent(session);
   if (auto done = take_present(*asked, session.context, order); !done)
     return std::unexpected(done.error());
   return order;
@@ -141,10 +140,7 @@ model::Result<nlohmann::json> clusters(const Request& request, const Session& se
   auto place = source->client(session.context);
   const auto there = act::stored_clusters(session.context, place);
   if (!there) return std::unexpected(there.error());
-  auto names = nlohmann::json::array();
-  for (const auto& each : *there) names.push_back(to_string(each.identifier));
-  return nlohmann::json{{"clusters", std::move(names)},
-                        {"described", observe::clusters_to_json(*there)}};
+  return nlohmann::json{{"clusters", observe::clusters_to_json(*there)}};
 }
 
 model::Result<nlohmann::json> contents(const Request& /*request*/, const Session& session) {

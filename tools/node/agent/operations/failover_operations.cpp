@@ -125,7 +125,7 @@ model::Result<nlohmann::json> pause(const Request& request, const Session& sessi
   if (!reason) return std::unexpected(reason.error());
   auto owner = request.text("owner");
   if (!owner) return std::unexpected(owner.error());
-  if (owner->empty()) owner = model::owner_by_reason(*reason);
+  if (owner->empty()) owner = model::kByPerson;
   if (auto done = session.context.manager.set_paused(session.context, true); !done)
     return std::unexpected(done.error());
   const auto changed = act::pause(session.context, *owner, *reason);

@@ -10,7 +10,7 @@ namespace pgmahout::agent {
 /// {"primary":NAME,"replace":bool,"start":bool,"max_rate":"10M"} -> {"changed","reason","bytes"}
 [[nodiscard]] model::Result<nlohmann::json> clone(const Request& request, const Session& session);
 
-/// {"kind":"full","diff" or "incr","primary":NAME} -> one entry of "backups"; progress: {"percent"}
+/// {"kind":"full","diff" or "incr","primary":NAME} -> one entry of "backups"
 [[nodiscard]] model::Result<nlohmann::json> backup(const Request& request, const Session& session);
 
 /// {} -> {"backups","holes"} (observe/backup_json.hpp) of this node's cluster
@@ -19,13 +19,13 @@ namespace pgmahout::agent {
 /// {"directory":PATH,"by":"latest","time","name" or "lsn","target":TEXT,"marked":LSN of the name or
 /// "","primary":NAME or "","lost":IDENTIFIER of another cluster or ""} ->
 /// {"directory","last_commit","pg_ctl"}: restores into that directory and starts a private server;
-/// progress: {"step"}, {"percent"}
+/// progress: {"step"}
 [[nodiscard]] model::Result<nlohmann::json> restore_aside(const Request& request,
                                                           const Session& session);
 
 /// {"cluster":IDENTIFIER,"primary":NAME or "","by","target","marked" as above,"moment":DISPLAY
 /// TEXT, "timeline":NUMBER or ""} -> {"last_commit"}: stops this node and restores over its data;
-/// progress: {"step"}, {"percent"}
+/// progress: {"step"}
 [[nodiscard]] model::Result<nlohmann::json> restore_prepare(const Request& request,
                                                             const Session& session);
 

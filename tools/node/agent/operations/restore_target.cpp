@@ -52,8 +52,7 @@ model::Result<act::AsideOrder> aside_order_in(const PrivateRequest& request,
                          .lost = *lost,
                          .timeline = *timeline,
                          .target = *target,
-                         .on_step = session.on_step(),
-                         .on_progress = on_percent(session)};
+                         .on_step = session.on_step()};
 }
 
 }  // namespace pgmahout::agent
