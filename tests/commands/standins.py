@@ -115,8 +115,9 @@ def answer(folder, port):
         return {"result": {"last_commit": ""}}
     with open(folder / "orders", "a", encoding="utf-8") as orders:
         orders.write(f"{question['operation']} {question.get('from')} {question.get('to')}\n")
-    (folder / "primary").write_text(question.get("to", primary), encoding="utf-8")
-    return {"result": {"primary": question.get("to")}}
+    to = (folder / "instead").read_text(encoding="utf-8") if (folder / "instead").exists() else question.get("to")
+    (folder / "primary").write_text(to or primary, encoding="utf-8")
+    return {"result": {"primary": to}}
 
 
 def free_ports(count):

@@ -19,7 +19,7 @@ from standins import DUMP_LINE, Cluster, inventory_of
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 OK, NOT_WELL, USAGE, INVALID, REFUSED, FAILED, NO_ANSWER, INTERRUPTED = 0, 1, 2, 3, 4, 5, 7, 8
-INTERNAL = 70
+INCOMPLETE, INTERNAL = 6, 70
 NOBODY = 65534
 UNKNOWN = 3  # Nagios plugin exit code
 INVENTORY = inventory_of()
@@ -219,6 +219,13 @@ def test_no_switchover_where_the_leader_cannot_stop_the_primary(pgmahout, nodes)
     expect_end((done.returncode, done.stdout), REFUSED,
                "it fails on n1: the key is not accepted", "look for AllowUsers")
     assert not nodes.end()
+
+
+def test_switchover_to_another_node_than_the_named_one_is_no_success(pgmahout, nodes):
+    (nodes.folder / "instead").write_text("n3", encoding="utf-8")
+    done = subprocess.run([pgmahout, "switchover", "--to", "n2", "-i", nodes.inventory, "--yes"], text=True, timeout=60,
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+    expect_end((done.returncode, done.stdout), INCOMPLETE, "n3 is primary now, because n2 could not take over")
 
 
 def test_name_of_another_cluster_breaks_nothing(pgmahout, nodes):

@@ -6,11 +6,12 @@ import time
 import pytest
 from drawlib import faults, judge, objects
 from drawlib.faults import Fault
-from failoverlib import told
+from failoverlib import kinds, told
 from failoverlib.cluster import AS_POSTGRES, LEDGER_PASSWORD, STACK, run, wait_for
 from failoverlib.operations import REFUSED, expect, pgmahout
 from steps import played
 
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 ROTTEN = "CREATE TABLE rotten AS SELECT generate_series(1, 1000) AS id; CHECKPOINT"
 
 

@@ -39,10 +39,15 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
         assert cluster.everywhere(lambda host: places(cluster, host)) == before
         assert cluster.everywhere(lambda host: cluster.sql(host, "TABLE placed")) == ["7"] * 3
 
-    changed(cluster, "clone", standbys[0], "--replace")
+    def is_copied(host, *options):
+        """A standby that streams would be left alone."""
+        cluster.on(host, "systemctl", "stop", cluster.unit, seconds=120)
+        assert "replacing the existing data" in changed(cluster, "clone", host, "--replace", *options).said
+
+    is_copied(standbys[0])
     is_as_before()
     assert pgmahout(cluster, "backup", "--full").code == 0
-    changed(cluster, "clone", standbys[1], "--replace", "--from-backups")
+    is_copied(standbys[1], "--from-backups")
     is_as_before()
     changed(cluster, "switchover", "--to", standbys[0])
     is_healthy(cluster)

@@ -6,7 +6,7 @@ import time
 from collections import Counter
 
 import pytest
-from failoverlib import kinds, lab, phases
+from failoverlib import kinds, lab, phases, shown
 from failoverlib.cluster import ROOT, STACK
 from lablib.systems import CHOSEN
 
@@ -28,7 +28,7 @@ def stories(**told):
     cluster of its own."""
     rows = [pytest.param(kind, name, step, id=f"{name}-{getattr(step, 'name', None) or step.__name__}")
             for name, (kind, steps) in told.items() for step in steps]
-    return pytest.mark.parametrize("cluster, story_name, step", rows, indirect=["cluster"], scope="module")
+    return pytest.mark.parametrize("kind, story_name, step", rows, indirect=["kind"], scope="module")
 
 
 @pytest.fixture(scope="module")
@@ -37,9 +37,14 @@ def story_name():
 
 
 @pytest.fixture(scope="module")
-def cluster(request, story_name):
-    """Of the kind that the story or the file's marker `cluster` names. It depends on the story so that it ends with it."""
-    kind = getattr(request, "param", None) or request.node.get_closest_marker("cluster").args[0]
+def kind(request):
+    """That which the story or the file's marker `cluster` names."""
+    return getattr(request, "param", None) or request.node.get_closest_marker("cluster").args[0]
+
+
+@pytest.fixture(scope="module")
+def cluster(request, kind, story_name):
+    """It depends on the story so that it ends with it."""
     with kinds.standing(kind, request.config.getoption("--keep")) as made:
         request.config.stash[STANDING] = made
         yield made
@@ -59,6 +64,8 @@ def pytest_collection_modifyitems(config, items):
 def pytest_runtest_makereport(item):
     """Keeps the hosts' journals of a failure at once, because the next test may restore the snapshot."""
     report = (yield).get_result()
+    if report.passed and report.when == "call" and STANDING in item.config.stash:
+        item.config.stash[STANDING].show_kind()
     if report.failed and not item.stash.get(FAILED, False):
         item.stash[FAILED] = True
         if standing := item.config.stash.get(STANDING, None):
@@ -84,6 +91,8 @@ def pytest_runtest_protocol(item):
 
 
 def pytest_terminal_summary(terminalreporter):
+    for name in sorted(shown.ALL):
+        terminalreporter.write_line(f"shown: {name}")
     if all_seconds:
         terminalreporter.write_line(f"seconds: {in_words(all_seconds)}")
 

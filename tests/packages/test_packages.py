@@ -3,7 +3,6 @@
 The packages are those in build/release that `cpack -G DEB` made. Nothing of this machine is changed: dpkg works on directories of its own,
 and whatever is run has no network. It needs root.
 """
-import json
 import os
 import re
 import shutil

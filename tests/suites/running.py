@@ -7,7 +7,6 @@ from collections import Counter
 from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 
-from record import Records
 from table import Suite, Table
 
 # The lines in which the compiler, the linters and the test programs name what is wrong.
@@ -38,9 +37,15 @@ def causes_in(log: str) -> list[str]:
     return list(dict.fromkeys(line for line in lines if CAUSE.search(line)))[:60] or lines[-3:]
 
 
+def unshown(suite: Suite, log: str) -> list[str]:
+    """The lab's harness prints each command and playbook that has succeeded, and each kind of cluster that it has seen."""
+    shown = re.findall(r"^shown: (.*)", log, re.M)
+    return [name for name in suite.shows if not any(f"{each} ".startswith(f"{name} ") for each in shown)]
+
+
 class Run:
-    def __init__(self, root: Path, table: Table, records: Records) -> None:
-        self.root, self.table, self.records = root, table, records
+    def __init__(self, root: Path, table: Table) -> None:
+        self.root, self.table = root, table
         self.begun = time.monotonic()
         self.count: Counter = Counter()
         self.seconds: dict[str, int] = {}
@@ -74,9 +79,10 @@ class Run:
         code, seconds = self.started[suite.name].result()
         self.seconds[suite.name] = seconds
         text = self.log(suite).read_text("utf-8", "replace")
+        if code == 0 and (missing := unshown(suite, text)):
+            text, code = text + f"FAIL it has not shown {', '.join(missing)}\n", 1
         count = counted(text, code)
         self.count.update(count)
-        self.records.write(suite, not count["failed"], seconds)
         self.say(f"{'FAIL' if count['failed'] else 'ok  '}  {suite.name} ({seconds}s)")
         if count["failed"]:
             self.causes[suite.name] = causes_in(text)

@@ -1,6 +1,6 @@
 """The suites of suites.toml."""
 import tomllib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -8,42 +8,24 @@ from pathlib import Path
 @dataclass(frozen=True)
 class Suite:
     name: str
+    ring: str  # "commit" or "release"
     about: str
     run: str
     minutes: int
-    whole: str = ""  # the name of all parts together
     needs: tuple[str, ...] = ()
-    rings: tuple[str, ...] = ()
-    own: tuple[str, ...] = ()
-    reads: tuple[str, ...] = ()
+    shows: tuple[str, ...] = ()
     early: bool = False
     program: str = ""  # without it the suite is skipped
-
-    @property
-    def judges_a_release(self) -> bool:
-        """The others rotate."""
-        return bool({"commit", "release"} & set(self.rings))
 
 
 Table = dict[str, Suite]
 
 
-def _parts(name: str, row: dict, groups: dict[str, list[str]]) -> Iterator[Suite]:
-    fields = {key: tuple(value) if isinstance(value, list) else value for key, value in row.items()}
-    fields["reads"] = tuple(path for group in row.get("reads", ()) for path in groups[group])
-    fields.pop("platform", None)  # for the manual
-    parts = fields.pop("parts", ())
-    if not parts:
-        yield Suite(name, **fields)
-    numbered = isinstance(parts, int)
-    for part in range(1, parts + 1) if numbered else parts:
-        run = row["run"].replace("{part}", f"{part}/{parts}" if numbered else part)
-        yield Suite(f"{name}-{part}", **fields | {"whole": name, "run": run})
-
-
 def load(root: Path) -> Table:
-    data = tomllib.loads((root / "tests/suites/suites.toml").read_text("utf-8"))
-    return {suite.name: suite for name, row in data["suite"].items() for suite in _parts(name, row, data["reads"])}
+    rings = tomllib.loads((root / "tests/suites/suites.toml").read_text("utf-8"))
+    return {name: Suite(name, ring, **{key: tuple(value) if isinstance(value, list) else value for key, value in row.items()
+                                       if key != "platform"})
+            for ring, rows in rings.items() for name, row in rows.items()}
 
 
 def with_needs(table: Table, suites: Iterable[Suite]) -> list[Suite]:

@@ -1,5 +1,6 @@
-"""The table is complete, and only a real run on a commit makes a suite current."""
+"""The rings have every test and all that the manual describes, and only real runs on one commit release it."""
 import json
+import re
 import subprocess
 from pathlib import Path
 
@@ -7,33 +8,25 @@ import pytest
 
 import table
 from main import ROOT, main
-from record import CURRENT, FAILED, FOLDER, NEVER_RUN, PRODUCT_CHANGED, TESTS_CHANGED, Records
+from release_run import FILE, PASSED, RED, UNFINISHED
 from running import causes_in, counted
-from verdict import PASSED, RED, UNFINISHED
 
 SUITES = table.load(ROOT)
 SMALL = """
-[reads]
-product = ["product"]
-[suite.build]
+[commit.build]
 about = ""
-run = "test ! -e build/broken"
+run = "mkdir -p build; test ! -e build/broken"
 minutes = 1
-rings = ["commit"]
-[suite.short]
+[release.short]
 about = ""
-run = "sh short"
+run = "echo short >>build/played; sh short"
 minutes = 2
 needs = ["build"]
-rings = ["lab"]
-own = ["short"]
-reads = ["product"]
-[suite.long]
+[release.long]
 about = ""
-run = "echo {part} >>build/parts"
+run = "echo long >>build/played"
 minutes = 20
-parts = 2
-reads = ["product"]
+needs = ["build"]
 """
 
 
@@ -42,26 +35,14 @@ def git(root, *words):
                           stdout=subprocess.PIPE, text=True).stdout.splitlines()
 
 
-def test_every_file_is_an_input():
-    inputs = {path for suite in SUITES.values() for path in (*suite.own, *suite.reads)}
-    assert not set(git(ROOT, "ls-files")) - set(git(ROOT, "ls-files", "--", FOLDER, *inputs))
-    assert not [path for path in inputs if not git(ROOT, "ls-files", "--", path)]
-
-
 def test_every_test_file_is_run():
     words = {word for suite in SUITES.values() for word in suite.run.split()}
     files = git(ROOT, "ls-files", "tests/*/test_*")
     assert files and not [file for file in files if not {file, str(Path(file).parent)} & words]
 
 
-def test_suites_are_short_and_follow_what_they_need():
-    assert not [suite.name for suite in SUITES.values() if suite.minutes > 25]
+def test_suites_follow_what_they_need():
     assert table.with_needs(SUITES, SUITES.values()) == list(SUITES.values())
-
-
-def test_every_record_has_its_suite():
-    assert {file.stem for file in (ROOT / FOLDER).glob("*.json")} <= {
-        suite.name for suite in SUITES.values() if "commit" not in suite.rings}
 
 
 @pytest.mark.parametrize("log, code, passed, failed", (
@@ -92,47 +73,24 @@ def commit(root, **files):
 def root(tmp_path):
     (tmp_path / "tests/suites").mkdir(parents=True)
     git(tmp_path, "init", "-q")
-    commit(tmp_path, product="1", short="true", **{".gitignore": "build", "tests/support.sh": "", "tests/suites/suites.toml": SMALL})
+    commit(tmp_path, short="true", **{".gitignore": "build", "tests/support.sh": "", "tests/suites/suites.toml": SMALL})
     return tmp_path
 
 
-def state(root, name="short"):
-    return Records(root).state(table.load(root)[name])
-
-
-def test_record_follows_the_inputs(root, capsys):
-    assert state(root) == NEVER_RUN
-    assert main(root, ["--lab"]) == 0
-    assert "2 of 3 suites of the rotation are stale (never run: 2)" in capsys.readouterr().out
-    commit(root, other="")
-    assert state(root) == CURRENT
-    assert main(root, ["--lab"]) == 0 and not git(root, "status", "--porcelain")
-    commit(root, product="2")
-    assert state(root) == PRODUCT_CHANGED
-    commit(root, short="false")
-    assert state(root) == TESTS_CHANGED
-    assert main(root, ["--lab"]) == 1 and state(root) == FAILED
-
-
-def test_changed_files_get_no_record(root, capsys):
-    commit(root, short="echo 2 >product")
-    assert main(root, ["--lab"]) == 0 and state(root) == NEVER_RUN
-    assert "had changed:\n M product" in capsys.readouterr().out
-    assert main(root, ["--only", "long"]) == 0 and state(root, "long-1") == NEVER_RUN
-    assert (root / "build/parts").read_text().split() == ["1/2", "2/2"]
-    with pytest.raises(SystemExit):
-        main(root, ["--stale"])
+def played(root):
+    file = root / "build/played"
+    return file.read_text().split() if file.exists() else []
 
 
 def test_failed_build_ends_the_run(root):
     (root / "build").mkdir()
     (root / "build/broken").touch()
-    assert main(root, ["--all"]) == 1 and state(root) == NEVER_RUN
+    assert main(root, ["--only", "short"]) == 1 and main(root, ["--release"]) == RED and not played(root)
 
 
 def test_early_suite_runs_beside_the_others_after_what_it_needs(root):
     early = """
-[suite.early]
+[release.early]
 about = ""
 run = "test -e build/built && touch build/early"
 minutes = 1
@@ -145,9 +103,17 @@ early = true
 
 
 def test_suite_without_its_program_is_skipped(root, capsys):
-    commit(root, short="false", **{"tests/suites/suites.toml": SMALL.replace("[suite.short]", '[suite.short]\nprogram = "no-such"')})
-    assert main(root, ["--lab"]) == 0 and state(root) == NEVER_RUN
+    commit(root, short="false", **{"tests/suites/suites.toml": SMALL.replace("[release.short]", '[release.short]\nprogram = "no-such"')})
+    assert main(root, ["--only", "short"]) == 0
     assert capsys.readouterr().out.endswith("1 passed, 0 failed, 1 skipped\n")
+    assert main(root, ["--release"]) == UNFINISHED
+
+
+@pytest.mark.parametrize("said, code", (("pgmahout site switchover", 0), ("pgmahout sites", 1)))
+def test_suite_fails_unless_it_has_shown_what_it_claims(root, said, code):
+    claim = SMALL.replace("[release.short]", '[release.short]\nshows = ["pgmahout site"]')
+    commit(root, short=f"echo shown: {said}", **{"tests/suites/suites.toml": claim})
+    assert main(root, ["--only", "short"]) == code
 
 
 @pytest.mark.parametrize("system, version, code, said", (
@@ -174,88 +140,23 @@ def test_which_compilers_are_accepted_without_micromamba(tmp_path, gcc, cmake, c
     assert "needs g++ 16 and CMake 4.4" in done.stdout if code else not done.stdout
 
 
-def test_stale_runs_what_fits(root):
-    assert main(root, ["--stale", "--minutes", "10"]) == 0
-    assert [state(root, name) for name in ("short", "long-1")] == [CURRENT, NEVER_RUN]
+def test_release_goes_on_where_it_ended(root):
+    assert main(root, ["--release", "--minutes", "5"]) == UNFINISHED
+    assert main(root, ["--release"]) == PASSED == main(root, ["--release"])
+    assert played(root) == ["short", "long"] and not git(root, "status", "--porcelain")
 
 
-def test_failed_comes_first_and_then_the_oldest(root):
-    main(root, ["--all"])
-    for name, change in (("long-2", {"date": "2001"}), ("long-1", {"passed": False})):
-        file = root / FOLDER / f"{name}.json"
-        file.write_text(json.dumps(json.loads(file.read_text()) | change))
-    commit(root, product="2")
-    assert [suite.name for suite in Records(root).overdue(table.load(root))] == ["long-1", "long-2", "short"]
-
-
-@pytest.fixture
-def releasing(root):
-    """Returns the parts that have been played since the last call."""
-    story = """
-[suite.story]
-about = ""
-run = "echo {part} >>build/played; test ! -e build/{part}-fails"
-minutes = 20
-parts = ["birth", "death"]
-needs = ["build"]
-rings = ["release"]
-"""
-    commit(root, **{"tests/suites/suites.toml": SMALL + story})
-    (root / "build").mkdir()
-
-    def played():
-        (root / "build/played").touch()
-        parts = (root / "build/played").read_text().split()
-        (root / "build/played").unlink()
-        return parts
-    return played
-
-
-def test_release_goes_on_where_it_ended(root, releasing):
-    assert main(root, ["--release", "--minutes", "10"]) == UNFINISHED and releasing() == []
-    (root / "build/death-fails").touch()
-    assert main(root, ["--release"]) == RED and releasing() == ["birth", "death"]
-    (root / "build/death-fails").unlink()
-    assert main(root, ["--release"]) == PASSED and releasing() == ["death"]
-    assert main(root, ["--release"]) == PASSED and releasing() == []
-
-
-def test_release_goes_on_in_another_clone(root, releasing, tmp_path_factory):
-    (root / "build/death-fails").touch()
+def test_release_repeats_only_what_has_failed(root):
+    commit(root, short="test -e build/mended")
     assert main(root, ["--release"]) == RED
-    commit(root)
-    other = tmp_path_factory.mktemp("other")
-    git(root, "clone", "-q", ".", other)
-    (other / "build").mkdir()
-    assert main(other, ["--release"]) == PASSED and (other / "build/played").read_text() == "death\n"
+    (root / "build/mended").touch()
+    assert main(root, ["--release"]) == PASSED and played(root) == ["short", "long", "short"]
 
 
-def test_plain_run_leaves_the_checkout_as_it_is(root):
-    assert main(root, []) == 0 and not git(root, "status", "--porcelain")
-
-
-def test_release_judges_one_commit(root, releasing):
-    assert main(root, ["--release"]) == PASSED and releasing()
-    main(root, ["--only", "short"])
-    commit(root)
-    assert main(root, ["--release"]) == PASSED and releasing() == []
-    commit(root, other="")
-    assert main(root, ["--release"]) == PASSED and releasing() == ["birth", "death"]
-    (root / "product").write_text("not committed")
+def test_release_judges_one_commit(root):
+    assert main(root, ["--release"]) == PASSED
+    commit(root, short="echo >>short")
+    assert main(root, ["--release"]) == RED and played(root) == ["short", "long", "short"]
+    assert set(*json.loads((root / FILE).read_text()).values()) == {"build"}
     with pytest.raises(SystemExit):
         main(root, ["--release"])
-
-
-def test_rotation_blocks_a_release_only_when_it_is_red(root, releasing, capsys):
-    commit(root, short="false")
-    assert main(root, ["--release"]) == PASSED
-    main(root, ["--only", "short"])
-    assert main(root, ["--release"]) == RED
-    assert capsys.readouterr().out.endswith("cannot be released: short failed\n")
-
-
-def test_failed_build_fails_the_release(root, releasing):
-    assert main(root, ["--release"]) == PASSED and releasing()
-    commit(root, product="2")
-    (root / "build/broken").touch()
-    assert main(root, ["--release"]) == RED and releasing() == []

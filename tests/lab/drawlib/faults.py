@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from drawlib import objects
+from drawlib.job import Job
 from drawlib.objects import Dice
 from failoverlib import watch
 from failoverlib.cluster import LEDGER_PASSWORD, Cluster, Failed, wait_for
@@ -62,6 +63,8 @@ class Fault:
     is_of_one_node: bool = True
     leaves_damage: bool = False  # that may show only after the next start
     tidy: Callable[[], object] = lambda: None  # after the verdict, so that the next draw needs no restore
+    node: str = ""  # whose services are restarted in the end
+    job: Job | None = None  # that it strikes
 
 
 @dataclass(frozen=True)
@@ -78,7 +81,8 @@ def draw(cluster: Cluster, seed: int) -> Fault:
     kind = dice.pick("kind", [f"{name} {each}" for name, weight in WEIGHTS.items() for each in range(weight)])
     make = {"file": _of_a_file, "process": _of_a_process, "link": _of_a_link, "catalog": _of_a_catalog,
             "sessions": _of_sessions, "disk": _of_a_disk}[kind.split()[0]]
-    return make(cluster, _a_place(cluster, dice), dice)
+    place = _a_place(cluster, dice)
+    return replace(make(cluster, place, dice), node=place.hosts[-1])
 
 
 def adds_power_loss(seed: int) -> bool:
@@ -152,7 +156,7 @@ def dropped(cluster: Cluster, hosts: Sequence[str], peers: Sequence[str], verb: 
     is_port = verb.startswith("drop port")
     match = f"meta l4proto {{ tcp, udp }} th dport {verb.split()[-1]}" if is_port else \
         "meta length > 1450" if verb == "drop large packets" else ""
-    addresses = ", ".join(cluster.node(host).address for host in peers)
+    addresses = ", ".join(cluster.node(peer).address if peer in cluster.names else peer for peer in peers)
     rules = LINK_RULES.format(
         arriving="" if verb == "drop what leaves" else f"iif != lo ip saddr {{ {addresses} }} {match} drop",
         leaving="" if verb == "drop what arrives" or is_port else f"oif != lo ip daddr {{ {addresses} }} {match} drop")

@@ -2,10 +2,12 @@
 
 - safe: no acknowledged row is lost, and there are never two writers. The trial's own audit judges that.
 - honest: after 30 s without a write at a client port, status is critical and names that port. If it has said that a
-  failover would work, one works.
+  failover would work, one works. `history` has each change of primary, the read port shows fresh rows, and a command
+  that has succeeded has done its job.
 - serving: after a fault of one node, clients write within 60 s.
 - whole: within five minutes the cluster is whole without a person. Or status names the node, and the command that it
-  prints makes it whole.
+  prints makes it whole. The same command finishes an operation. The cluster is whole again after a restart of the
+  node's services, which read their files only then.
 """
 
 from __future__ import annotations
@@ -16,6 +18,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
+from drawlib import honesty
 from drawlib.faults import Fault, adds_power_loss, draw
 from failoverlib import health, lab, watch
 from failoverlib.cluster import Failed, wait_for
@@ -23,6 +26,7 @@ from failoverlib.operations import pgmahout
 from failoverlib.trial import Patience, Scenario, Trial
 from ledgerlib import receipts
 
+READ_PORT = 5001
 JUDGEMENTS = ("safe", "honest", "serving", "whole")
 HONEST_AFTER = 30.0
 SERVING_WITHIN = 60.0
@@ -37,9 +41,12 @@ PERSON_AFTER = 100.0
 STANDS_STILL = 130.0
 STAYS = ("server.stopped", "node.silent", "node.stuck", "slot.inactive", "vip.nowhere", "data.stray_files", "way.orders",
          "way.questions", "server.socket")
+SERVICES = ("systemctl list-units --state=running --plain --no-legend 'pgmahout-*.service' 'postgresql@*' pgpool2.service"
+            " | cut -d' ' -f1 | grep -v -e backup -e restore | xargs -r systemctl restart")
 UNITS = re.compile(r"systemctl (start|restart|enable --now)((?: (?:pgmahout-[\w-]+|pgpool2))+)")
 FOR_EACH_FILE = re.compile(r"chown postgres: FILE.*FILE")
-COMMAND = re.compile(r"pgmahout ((?:clone \S+ --replace|(?:rejoin|restart|unfence|attach) postgres\d|switchover))")
+COMMAND = re.compile(r"pgmahout ((?:clone \S+ --replace|(?:rejoin|restart|unfence|attach) postgres\d|switchover|resume))")
+RUN_AGAIN = re.compile(r"\bagain\b|pgmahout (upgrade|restore)")
 
 
 def drawn(seed: int) -> Scenario:
@@ -60,7 +67,7 @@ def judge(trial: Trial, fault: Fault, power_loss: bool = False, with_person: boo
     with Clients(trial) as clients:
         trial.fault(fault.text + (", and the primary loses power a minute later" if power_loss else ""), fault.begin)
         closed = clients.watch(SERVING_WITHIN if power_loss else NOTICED_WITHIN)
-        if fault.end and not closed and _findings(_status(trial)):
+        if fault.end and not fault.job and not closed and _findings(_status(trial)):
             closed = clients.watch(CLIMBED_WITHIN)
         if closed and fault.is_of_one_node:
             trial.wrong.append(f"serving: no write at {closed} within {SERVING_WITHIN:.0f} s")
@@ -68,23 +75,33 @@ def judge(trial: Trial, fault: Fault, power_loss: bool = False, with_person: boo
             _lose_primary(trial, clients)
         if fault.end:
             trial.repair("", "the fault ends", fault.end)
-        _expect_whole(trial, with_person)
+        has_succeeded = fault.job and fault.job.finish(lambda: _help(trial))
+        if not _is_made_whole(trial, with_person):
+            return
+        if has_succeeded and not wait_for(fault.job.is_done, 10, 2):
+            trial.wrong.append(f"honest: {fault.job.operation.commands[-1]} has succeeded, and its job is not done")
+        if fault.node:
+            trial.repair("", f"the services of {fault.node} restart",
+                         lambda: trial.cluster.try_on(fault.node, "sh", "-c", SERVICES, seconds=180))
+            if not _is_made_whole(trial, with_person):
+                return
+    trial.wrong += [*honesty.lies_of_the_history(trial), *honesty.lies_of_the_read_port(trial)]
 
 
 class Clients:
-    """One client for each port, which logs in for every row. They start and end together, because each takes a second."""
+    """A reader, and one client for each other port, which logs in for every row. They start and end together, because each takes a second."""
 
     def __init__(self, trial: Trial) -> None:
         self.trial = trial
         self.ports = (5000, 6432, 9999) if trial.cluster.stack == "pgpool" else (5000, 6432)
         self.lies: set[int] = set()
-        self._running = {port: ExitStack() for port in self.ports}
+        self._running = {port: ExitStack() for port in (*self.ports, READ_PORT)}
 
     def __enter__(self) -> Clients:
         with ExitStack() as undo:
             undo.push(self)
             with ThreadPoolExecutor() as pool:
-                list(pool.map(self._start, self.ports))
+                list(pool.map(self._start, self._running))
             undo.pop_all()
         return self
 
@@ -93,10 +110,11 @@ class Clients:
             list(pool.map(ExitStack.close, self._running.values()))
 
     def _start(self, port: int) -> None:
-        cluster = self.trial.cluster
+        cluster, run = self.trial.cluster, self.trial.watch.run_name
+        notes, run, habit = ("newest", run, "--newest") if port == READ_PORT else (f"newcomer-{port}", f"{run}-{port}", "--newcomer")
         self._running[port].enter_context(watch.writer(
-            cluster, self.trial.watch.directory / f"newcomer-{port}", f"{self.trial.watch.run_name}-{port}",
-            cluster.vip, port, "--newcomer", "--interval", "1", "--reconnect", "1", "--connect", "4", "--statement", "4"))
+            cluster, self.trial.watch.directory / notes, run, cluster.vip, port, habit,
+            "--interval", "1", "--reconnect", "1", "--connect", "4", "--statement", "4"))
 
     def _idle(self) -> dict[int, float]:
         """For each port, the seconds since its last write."""
@@ -117,6 +135,7 @@ class Clients:
                 return closed
             if overdue := [port for port, seconds in idle.items() if seconds > HONEST_AFTER and port not in self.lies]:
                 self._expect_named(overdue)
+            self.trial.watch.revive()
             time.sleep(1)
 
     def _expect_named(self, ports: list[int]) -> None:
@@ -154,11 +173,34 @@ def _lose_primary(trial: Trial, clients: Clients) -> None:
     trial.boot(primary)
 
 
-def _expect_whole(trial: Trial, with_person: bool) -> None:
+def _help(trial: Trial) -> None:
+    """Before a command is run again. It waits a while for the cluster, and follows one advice of status."""
+    def is_settled() -> bool:
+        trial.watch.revive()
+        findings[:] = _findings(_status(trial))
+        return all(RUN_AGAIN.search(each["next"]) for each in findings[:1])
+
+    findings: list[dict] = []
+    if wait_for(is_settled, CLIMBED_WITHIN, 3):
+        return
+    trial.note(f"status says: {_in_short(findings)}")
+    if advice := next(filter(None, (_remedy(trial, each) for each in findings)), None):
+        _follow(trial, *advice)
+
+
+def _follow(trial: Trial, text: str, action: Callable[[], object]) -> None:
+    try:
+        trial.repair("", f"as status advises: {text}", action)
+    except Failed as error:
+        trial.note(str(error)[:300])
+
+
+def _is_made_whole(trial: Trial, with_person: bool) -> bool:
     begun = time.monotonic()
     findings: list[dict] = []
 
     def is_whole() -> bool:
+        trial.watch.revive()
         status = _status(trial)
         findings[:] = _findings(status)
         return bool(status) and not findings and not health.complaints(trial.cluster)
@@ -168,8 +210,9 @@ def _expect_whole(trial: Trial, with_person: bool) -> None:
         return with_person and bool(findings) and time.monotonic() - begun > 20 and all(
             UNITS.match(each["next"]) or each["id"] in STAYS or "site.yml" in each["next"] for each in findings)
 
-    if wait_for(lambda: is_whole() or needs_person(), PERSON_AFTER, 3) and not findings:
-        return trial.note("whole by itself")
+    if wait_for(lambda: is_whole() or needs_person(), PERSON_AFTER, 1.5) and not findings:
+        trial.note("whole by itself")
+        return True
     trial.note(f"status says: {_in_short(findings)}")
     followed: set[str] = set()
     seen, changed = set(), begun
@@ -180,14 +223,13 @@ def _expect_whole(trial: Trial, with_person: bool) -> None:
         for text, action in advice[:1] if with_person else ():
             followed.add(text)
             changed = time.monotonic() - STANDS_STILL / 2
-            try:
-                trial.repair("", f"as status advises: {text}", action)
-            except Failed as error:
-                trial.note(str(error)[:300])
+            _follow(trial, text, action)
         if wait_for(is_whole, 20, 3):
-            return trial.note("whole after its advice" if followed else "whole by itself")
+            trial.note("whole after its advice" if followed else "whole by itself")
+            return True
     trial.wrong.append(f"whole: {_in_short(findings)}; {'; '.join(health.complaints(trial.cluster))}")
     trial.patience = Patience(flow=10, heal=0)
+    return False
 
 
 def _remedy(trial: Trial, finding: dict) -> tuple[str, Callable[[], object]] | None:

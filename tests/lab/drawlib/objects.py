@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 
 from failoverlib.cluster import Cluster
@@ -27,6 +27,10 @@ class Dice:
 
     def pick(self, question: str, names: Iterable[str]) -> str:
         return min(names, key=lambda name: hashlib.sha256(f"{self.seed} {question} {name}".encode()).digest())
+
+    def weigh(self, question: str, weights: Mapping[Callable, int]) -> Callable:
+        tickets = {f"{each.__name__} {number}": each for each, weight in weights.items() for number in range(weight)}
+        return tickets[self.pick(question, tickets)]
 
     def one_in(self, question: str, count: int) -> bool:
         return self.pick(question, map(str, range(count))) == "0"

@@ -167,10 +167,10 @@ ON_REQUEST = (Case(remedies.remedies_pgpool_claim, "standby", called="five_hosts
               Case(stacks.conversion_given_up, port=5000), Case(stacks.converted, called="converted_back", port=5000))
 
 # The scenarios that run for each commit. Each adds about a minute to every run of ./test.
-EACH_COMMIT = ("drawn_577", "drawn_167", "postmaster_killed", "switchover", "power_loss_primary_and_leader")
+EACH_COMMIT = ("drawn_577", "postmaster_killed", "switchover", "power_loss_primary_and_leader")
 # The release run adds these scenarios: one or two of each kind of fault. Each stack plays those that apply to it.
 EACH_RELEASE = (
-    "postmaster_killed_with_backlog", "power_loss_primary_in_mid_answer", "partition_primary", "postmaster_frozen",
+    "drawn_167", "postmaster_killed_with_backlog", "power_loss_primary_in_mid_answer", "partition_primary", "postmaster_frozen",
     "all_lose_power_old_primary_first", "old_primary_returns_during_failover", "ssh_refused", "crash_on_full_disk",
     "address_holder_loses_power", "address_holder_is_cut_off", "restarted_past_the_gate", "in_use_serializable_for_all",
     "in_use_connect_revoked", "in_use_reports_on_the_standbys", "in_use_disk_hangs", "in_use_primary_put_back",

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from failoverlib import shown
 from lablib import cgroups, hosts as lab_hosts
 from lablib.errors import LabError
 from lablib.lab import Lab, need
@@ -43,11 +44,13 @@ def run(*command: str | Path, seconds: float = 600) -> subprocess.CompletedProce
     """Runs a command, with stdout and stderr merged; a timeout gives exit code 124."""
     words = [str(word) for word in command]
     try:
-        return subprocess.run(words, cwd=ROOT, text=True, timeout=seconds, check=False,
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                              stderr=subprocess.STDOUT)
+        done = subprocess.run(words, cwd=ROOT, text=True, timeout=seconds, check=False,
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     except subprocess.TimeoutExpired:
         return subprocess.CompletedProcess(words, 124, f"no end after {seconds:.0f} s")
+    if done.returncode == 0:
+        shown.note_success(words)
+    return done
 
 
 def wait_for(truth: Callable[[], bool], seconds: float, pause: float = 0.5) -> bool:
@@ -152,6 +155,9 @@ class Cluster:
         group.mkdir(exist_ok=True)
         return cgroups.joined([group], [*enter, *map(str, command)])
 
+    def is_on(self, host: str) -> bool:
+        return self.argv("exec", host, "--")[0] != sys.executable
+
     def lab(self, verb: str, *words: str | Path, seconds: float = 300) -> str:
         done = run(*self.argv(verb, *words), seconds=seconds)
         if done.returncode != 0:
@@ -176,6 +182,10 @@ class Cluster:
         them."""
         kept = self.try_on(host, *AS_POSTGRES, "cat", "/var/lib/pgmahout/journal.jsonl")
         return [line for text in kept.splitlines() if (line := understood(text)) is not None]
+
+    def show_kind(self) -> None:
+        if description := understood(self.try_on(self.names[0], "cat", "/etc/pgmahout/cluster.json", seconds=5)):
+            shown.note_cluster(description)
 
     def everywhere(self, action: Callable[[str], object], names: Sequence[str] = ()) -> list:
         """The same on all hosts at once; results in their order."""

@@ -26,6 +26,8 @@ def run_playbook(cluster: Cluster, playbook: str, *options: str | Path) -> Compl
     begun = time.monotonic()
     done = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, playbook, *options), seconds=1800)
     print(done.stdout, f"      {' '.join(map(str, (playbook, *options)))}: {time.monotonic() - begun:.0f} s", sep="\n", flush=True)
+    if done.returncode == 0:
+        cluster.show_kind()
     return done
 
 

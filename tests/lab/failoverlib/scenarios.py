@@ -227,7 +227,7 @@ def five_changes_in_a_row(trial: Trial) -> None:
             trial.wrong += wrong
     trial.repaired = time.monotonic()
     # The new primary's control file still names an older timeline than its standbys' do.
-    probed = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "playbooks/facts.yml"))
+    probed = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "playbooks/parts/facts.yml"))
     if probed.returncode != 0:
         trial.wrong.append(f"the playbooks refuse the cluster: {probed.stdout[-1000:]}")
 

@@ -92,10 +92,14 @@ class Trial:
         # Transactions that pgmahout reports as lost, in scenarios that allow a loss.
         self.told_lost: int | None = None
         self.lost_elsewhere = 0  # rows of the further clients
+        self.given_up = (0.0, 0.0)  # a restore has taken back the rows that were acknowledged between these times
         self.wrong: list[str] = []
 
     def note(self, text: str) -> None:
         print(f"      {time.monotonic() - self.began:6.1f} s  {text}", flush=True)
+
+    def kept(self, acknowledged: dict[int, float]) -> dict[int, float]:
+        return {row: at for row, at in acknowledged.items() if not self.given_up[0] < at < self.given_up[1]}
 
     def bystander(self) -> str:
         """A standby that does not lead."""
@@ -183,7 +187,7 @@ def play(cluster: Cluster, name: str, scenario: Scenario, directory: Path,
 
 def _judge_route(trial: Trial, route: str, run_name: str, told: Receipts) -> float:
     """The same guarantees hold for a further client. Returns its longest gap."""
-    found = _audit(trial.cluster, run_name, told)
+    found = _audit(trial, run_name, told)
     gap = told.longest().seconds
     trial.note(f"by {route}: gap {gap:.2f} s, {found}")
     trial.lost_elsewhere += len(found.lost)
@@ -194,7 +198,7 @@ def _judge_route(trial: Trial, route: str, run_name: str, told: Receipts) -> flo
 
 def _judge(trial: Trial, name: str, run_name: str, healed: float | None, wall: float) -> Outcome:
     receipts, samples = trial.watch.receipts(), trial.watch.samples()
-    found = _audit(trial.cluster, run_name, receipts)
+    found = _audit(trial, run_name, receipts)
     trial.note(f"audit: {found}")
     if trial.told_lost is not None:
         trial.wrong += _misjudged_loss(trial, len(found.lost), samples)
@@ -248,8 +252,8 @@ def _answered(samples: list[writers.Sample], since: float, until: float) -> bool
                if since < each.begun and each.ended < until)
 
 
-def _audit(cluster: Cluster, run_name: str, receipts: Receipts) -> audit.Audit:
-    statement = audit.STATEMENT.format(run=run_name)
+def _audit(trial: Trial, run_name: str, receipts: Receipts) -> audit.Audit:
+    cluster, statement = trial.cluster, audit.STATEMENT.format(run=run_name)
 
     def rows(host: str) -> list[int] | None:
         try:
@@ -265,7 +269,7 @@ def _audit(cluster: Cluster, run_name: str, receipts: Receipts) -> audit.Audit:
     # Without its answer every row would count as lost.
     if served and answers[served] is None:
         wait_for(answered, HANGS)
-    return audit.judge(receipts.acknowledged, served, answers)
+    return audit.judge(trial.kept(receipts.acknowledged), served, answers)
 
 
 def _served(cluster: Cluster) -> str:

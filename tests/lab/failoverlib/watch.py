@@ -101,6 +101,12 @@ class Watch:
             self._probes[host] = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=samples,
                                                   stderr=samples)
 
+    def revive(self) -> None:
+        """Starts the probes that have ended with their hosts, where those run again."""
+        for host, process in list(self._probes.items()):
+            if process.poll() is not None and self.cluster.is_on(host):
+                self.probe(host)
+
     def receipts(self, verb: str = "write") -> receipts.Receipts:
         path = self.directory / self._verbs[verb]
         if not path.exists():

@@ -25,6 +25,8 @@ def _parser() -> argparse.ArgumentParser:
     write.set_defaults(client=client.Client)
     write.add_argument("--newcomer", action="store_const", dest="client", const=client.Newcomer,
                        default=client.Client, help="log in for each number")
+    write.add_argument("--newest", action="store_const", dest="client", const=client.Newest, default=client.Client,
+                       help="write nothing, and note the newest number of the run")
     read = verbs.add_parser("read", help="read until the standard input ends")
     read.set_defaults(client=client.Reader)
     for verb in (write, read):

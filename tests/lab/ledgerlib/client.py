@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from ledgerlib.wire import Connection, Target, WireError
+from ledgerlib.wire import Answer, Connection, Target, WireError
 
 TABLE = """CREATE TABLE IF NOT EXISTS ledger (
   run text NOT NULL, id bigint NOT NULL, server inet DEFAULT inet_server_addr())"""
@@ -85,7 +85,7 @@ class Client:
         self._ask(connection, f"INSERT INTO ledger (run, id) VALUES ('{self._run}', {number})",
                   "INSERT 0 1")
 
-    def _ask(self, connection: Connection, statement: str, tag: str) -> None:
+    def _ask(self, connection: Connection, statement: str, tag: str) -> Answer:
         connection.send(statement)
         answer = connection.answer(self._pace.statement)
         if answer is None:
@@ -94,6 +94,7 @@ class Client:
         said = answer.error or next(iter(answer.notices), "")
         if said or answer.tag != tag:
             raise WireError(said or f"an odd answer: {answer.tag}")
+        return answer
 
     def _hang_up(self) -> None:
         if self._connection:
@@ -112,6 +113,21 @@ class Newcomer(Client):
         done = super()._one()
         self._hang_up()
         return done
+
+
+class Newest(Client):
+    """Keeps its session, as a pool does, and asks for the newest number that another client has written."""
+
+    def _one(self) -> bool:
+        try:
+            self._connection = self._connection or self._connected()
+            answer = self._ask(self._connection, f"SELECT coalesce(max(id), 0) FROM ledger WHERE run = '{self._run}'", "SELECT 1")
+        except WireError as error:
+            self._note("error", 0, str(error))
+            self._hang_up()
+            return False
+        self._note("ack", int(answer.rows[0][0]))
+        return True
 
 
 class Reader(Client):

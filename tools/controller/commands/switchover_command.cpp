@@ -99,6 +99,11 @@ class Switchover {
         access_.reach(), {*leader_, proposal.from, proposal.to, options_.end_transactions},
         deadline, progress_printer(options_.change));
     if (!primary) return std::unexpected(primary.error());
+    if (!options_.to.empty() && *primary != proposal.to)
+      return std::unexpected(model::Error{
+          .kind = model::ErrorKind::incomplete,
+          .what = *primary + " is primary now, because " + proposal.to + " could not take over",
+          .hint = "pgmahout diagnose " + proposal.to + " may say why; then run it again"});
     const auto took = access_.clock().since(begun).count();
     return model::ChangeResult{.what = *primary + " is primary, and all nodes follow it",
                                .primary = *primary,

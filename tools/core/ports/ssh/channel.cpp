@@ -75,7 +75,8 @@ model::Error Channel::lost(const Command& command, const Deadline& deadline) con
   const bool broken = !deadline.over();
   auto error = too_late(target_, deadline,
                         broken ? "the SSH connection broke before the command had finished"
-                               : "the command did not finish in time");
+                        : deadline.stopped() ? "interrupted before the command had finished"
+                                             : "the command did not finish in time");
   error.command = quote(command.argv);
   error.hint = "the command may or may not have taken effect; run it again to find out";
   return error;
