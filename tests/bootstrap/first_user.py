@@ -17,8 +17,6 @@ from failoverlib import kinds
 from failoverlib.cluster import LAB, NAME, ROOT
 from failoverlib.operations import PGMAHOUT
 
-NODES = {"postgres1": "10.0.0.181", "postgres2": "10.0.0.182", "postgres3": "10.0.0.183"}
-VIP = "10.0.0.180"
 PASSWORD = "lab"  # of root on every host of the lab
 # docs/exit-codes.md
 OK, NOT_WELL, USAGE, REFUSED, NO_ANSWER, INTERRUPTED = 0, 1, 2, 4, 7, 8
@@ -79,15 +77,6 @@ class Place:
         """The command with the password's file and no question."""
         return self.run("bootstrap", "-i", self.inventory, "--yes", "--password-file",
                         self.folder / "password", *options, code=code, says=says)
-
-    def fingerprints(self):
-        """The options that vouch for each host, by what the host itself says."""
-        words = []
-        for node in NODES:
-            said = self.lab("exec", node, "--", "ssh-keygen", "-lf",
-                            "/etc/ssh/ssh_host_ed25519_key.pub")
-            words += ["--fingerprint", f"{node}={said.split()[1]}"]
-        return words
 
     def known_hosts(self):
         """What is pinned."""

@@ -7,6 +7,7 @@ from backuplib.places import Place as Share
 from failoverlib import transcripts
 from failoverlib.cluster import HANGS, ROOT, wait_for
 from failoverlib.operations import PGMAHOUT
+from failoverlib.shown import note_success
 from first_user import A_RUN_SECONDS, AS_ROOT, PASSWORD, Place, dialogue
 
 PAGE = ROOT / "docs/tutorial.md"
@@ -48,6 +49,8 @@ def test_the_tutorial(cluster, tmp_path):
             said, code = done.stdout, done.returncode
         print(f"$ {line}\n{as_seen(said)}", flush=True)
         assert code == 0 or words[1] in transcripts.LOOKS
+        if code == 0:
+            note_success(words)
         return as_seen(said)
 
     def play(text):

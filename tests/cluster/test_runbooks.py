@@ -1,20 +1,26 @@
 """Each critical alert is made to fire. Then the commands of its runbook are typed, and the cluster must be healthy again."""
+import json
 import re
 import shlex
 import subprocess
 
 import pytest
 from failoverlib import kinds, transcripts
-from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, wait_for
+from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, run, wait_for
 from failoverlib.operations import pgmahout
 from lablib.systems import SYSTEM
 from steps import changed, is_healthy
-from test_monitoring import Watchers
 
 PAGE = (ROOT / "docs/runbooks.md").read_text("utf-8")
 PRIMARY, STANDBYS = "postgres1", ["postgres2", "postgres3"]
 GUARDS = ("pgmahout-guard", "pgmahout-heal")
 pytestmark = pytest.mark.cluster(kinds.INITIAL)
+
+
+def firing(cluster, host):
+    answer = run(*cluster.argv("run", "--", "curl", "-sm5", f"http://{cluster.node(host).address}:9090/api/v1/alerts")).stdout
+    alerts = json.loads(answer)["data"]["alerts"] if answer else []
+    return {each["labels"]["alertname"] for each in alerts if each["state"] == "firing"}
 
 
 def blocks(heading, language):
@@ -40,12 +46,12 @@ def follow(cluster, heading):
 
 
 def fires(cluster, alert, host=PRIMARY):
-    assert wait_for(lambda: alert in Watchers(cluster).firing(host), HANGS, 2)
+    assert wait_for(lambda: alert in firing(cluster, host), HANGS, 2)
 
 
 def ends(cluster, alert):
     is_healthy(cluster)
-    assert wait_for(lambda: alert not in Watchers(cluster).firing(PRIMARY), HANGS, 2)
+    assert wait_for(lambda: alert not in firing(cluster, PRIMARY), HANGS, 2)
 
 
 def stop(cluster, hosts, *units):

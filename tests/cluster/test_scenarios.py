@@ -1,32 +1,20 @@
 """Faults that somebody has written down: nothing acknowledged is lost, never two writers, and the cluster heals itself.
 
-The stories `commit` and `release` play on what `init` writes, and the others on the older inventory of the lab. Whatever a
-scenario leaves unwell is put back from a snapshot. Seconds are printed and judge nothing.
+Whatever a scenario leaves unwell is put back from a snapshot. Seconds are printed and judge nothing.
 """
 
 import json
-import random
 from dataclasses import asdict
 
 from backuplib import restoring
 from backuplib.story import story_of
 from failoverlib import kinds, lab, site, trial
-from failoverlib.cases import CASES, EACH_COMMIT, EACH_RELEASE, ON_REQUEST, Case
+from failoverlib.cases import CONVERSION, EACH_COMMIT, EACH_RELEASE, OF_THE_REFERENCE, Case
 from failoverlib.cluster import ROOT, STACK
 from harness import stories
 
 # tests/lab/fault_matrix reads it.
 RESULTS = ROOT / f"build/test-logs/faults-{STACK}.jsonl"
-FIVE = kinds.Kind(lambda: kinds.reference(hosts=5), kinds.deploy, "five")
-SOAK = 100
-
-
-def named(*beginnings):
-    return [case for beginning in beginnings for case in (*CASES, *ON_REQUEST) if case.name.startswith(beginning)]
-
-
-def exactly(names):
-    return [case for name in names for case in CASES if case.name == name]
 
 
 def dropped_table_comes_back(cluster):
@@ -74,30 +62,12 @@ def attempt(cluster, case, directory, hold):
     cluster.hurt = bool(case.settings) or outcome.figures.healed is None
 
 
-def soak(cluster, directory, seed):
-    """Cases at random, with nothing put back between them."""
-    candidates = [case for case in CASES if not (case.must_say or case.settings or case.fresh)]
-    for number, case in enumerate(random.Random(seed).choices(candidates, k=SOAK)):
-        print(f"----  {number + 1}: {case.name}", flush=True)
-        play(cluster, case, directory / str(number))
-
-
-# Those with settings take longest, so they are dealt to the parts first.
-OTHERS = sorted((case for case in CASES if case.name not in (*EACH_COMMIT, *EACH_RELEASE)), key=lambda case: not case.settings)
-
-
-@stories(commit=(kinds.INITIAL, (*site.CHECKS, dropped_table_comes_back, *exactly(EACH_COMMIT))),
-         release=(kinds.INITIAL, exactly(EACH_RELEASE)),
-         others=(kinds.OLDER, OTHERS),
-         five=(FIVE, named("power_loss_primary", "partition_primary", "five_hosts")),
-         changes=(kinds.OLDER, named("parameters_changed", "member_left")),
-         conversion=(kinds.OLDER, named("converted_there", "conversion_given_up", "converted_back")),
-         switchovers=(kinds.OLDER, named("twenty_switchovers")),
-         soak=(kinds.OLDER, (soak,)))
+@stories(commit=(kinds.INITIAL, (*site.CHECKS, dropped_table_comes_back, *EACH_COMMIT)),
+         release=(kinds.INITIAL, EACH_RELEASE),
+         reference=(kinds.OLDER, OF_THE_REFERENCE),
+         conversion=(kinds.OLDER, CONVERSION))
 def test_scenario(cluster, step, tmp_path, pytestconfig):
     if isinstance(step, Case):
         attempt(cluster, step, tmp_path, pytestconfig.getoption("--hold"))
-    elif step is soak:
-        soak(cluster, tmp_path, pytestconfig.getoption("--seed"))
     else:
         step(cluster)

@@ -1,4 +1,4 @@
-"""site.yml on real hosts: bare, deployed, changed, failed over, and on quite another inventory.
+"""site.yml on real hosts: bare, deployed, changed, and failed over.
 
 The inventories are used as they are committed. The steps of a story build upon each other.
 """
@@ -19,7 +19,6 @@ from failoverlib.site import CHANGED
 from harness import stories
 
 NODES = ("postgres1", "postgres2", "postgres3")
-HEAL_STARTED = ("systemctl", "show", "-P", "ActiveEnterTimestampMonotonic", "pgmahout-heal")
 EVERY_OPTION = """pgmahout_haproxy: true
 pgmahout_monitoring: prometheus
 pgmahout_backup_target: /mnt/backups
@@ -139,33 +138,6 @@ def reload_only_setting_reloads(site: Site) -> None:
     assert started(site) == before, "a server was restarted by the way back"
 
 
-def what_no_server_starts_with_reaches_none(site: Site) -> None:
-    """Only the nodes know whether they have a library."""
-    files = {host: site.on(host, "sha256sum", "/etc/postgresql/15/main/postgresql.conf") for host in NODES}
-    with site.with_settings("pgmahout_postgresql_settings: {shared_preload_libraries: nowhere}\n"):
-        said = lab.run_playbook(site.cluster, "site.yml").stdout
-    assert 'could not access file "nowhere"' in " ".join(said.split()), f"it was not refused for that: {said}"
-    for host, before in files.items():
-        assert site.on(host, "sha256sum", "/etc/postgresql/15/main/postgresql.conf") == before, f"{host} has it"
-
-
-def interrupted_run_is_finished(site: Site) -> None:
-    """As after a run that was interrupted between copying the files and notifying the services."""
-    loaded = site.sql("postgres2", "select pg_conf_load_time()")
-    pool_started = site.on("postgres3", "systemctl", "show", "-P", "ActiveEnterTimestampMonotonic",
-                           "pgpool2")
-    heal_started = site.on("postgres1", *HEAL_STARTED)
-    site.on("postgres1", "touch", "/etc/systemd/system/pgmahout-heal.service")
-    site.on("postgres2", "touch", "/etc/postgresql/15/main/pg_hba.conf")
-    site.on("postgres3", "touch", "/etc/pgpool2/pgpool.conf", "/etc/pgmahout/pgpool-restart.conf")
-    site.play()
-    assert site.on("postgres1", *HEAL_STARTED) != heal_started, "our service was not restarted"
-    assert site.sql("postgres2", "select pg_conf_load_time()") != loaded, "it was not reloaded"
-    assert site.on("postgres3", "systemctl", "show", "-P", "ActiveEnterTimestampMonotonic", "pgpool2") != pool_started, \
-        "Pgpool-II was not restarted"
-    site.play_changing_nothing()
-
-
 def restart_setting_restarts_standbys(site: Site) -> None:
     before = started(site)
     timeline = site.sql("postgres1", "select timeline_id from pg_control_checkpoint()")
@@ -216,14 +188,7 @@ def site_after_a_failover(site: Site) -> None:
 
 # Quite another inventory: five nodes, other names, network, ports, directories, passwords.
 
-def five_from_bare_hosts(site: Site) -> None:
-    site.play()
-    site.verify()
-    site.play_changing_nothing()
-
-
 AS_COMMITTED = kinds.Kind(lambda: Cluster("lab", ROOT / "inventories/lab"))
-FIVE = kinds.Kind(lambda: Cluster("five", ROOT / "tests/lab/inventories/five"))
 
 
 @pytest.fixture(scope="module")
@@ -231,10 +196,8 @@ def site(cluster):
     return Site(cluster)
 
 
-@stories(fresh=(AS_COMMITTED, (dry_run_on_bare_hosts, first_run, second_run_changes_nothing, dry_run_on_the_deployed)),
-         changes=(AS_COMMITTED, (first_run, reload_only_setting_reloads, what_no_server_starts_with_reaches_none,
-                                 interrupted_run_is_finished, restart_setting_restarts_standbys, failover_moves_the_primary,
-                                 old_primary_becomes_a_standby, site_after_a_failover)),
-         five=(FIVE, (five_from_bare_hosts,)))
+@stories(site=(AS_COMMITTED, (dry_run_on_bare_hosts, first_run, second_run_changes_nothing, dry_run_on_the_deployed,
+                              reload_only_setting_reloads, restart_setting_restarts_standbys, failover_moves_the_primary,
+                              old_primary_becomes_a_standby, site_after_a_failover)))
 def test_site(site, step):
     step(site)

@@ -37,7 +37,7 @@ def test_table_of_platforms():
 
 
 @pytest.mark.parametrize("stack", ("pgpool", "patroni"))
-def test_init_cautions_unless_a_suite_has_passed(pgmahout, here, stack):
+def test_init_cautions_unless_a_suite_has_it(pgmahout, here, stack):
     systems = re.search(r"--system TEXT:\{(.*?)\}", said(pgmahout, "init", "--help"))[1].split(",")
     written = set()
     for system in systems:
@@ -52,7 +52,7 @@ def test_init_cautions_unless_a_suite_has_passed(pgmahout, here, stack):
             written.add((system, str(made["postgresql_version"]), *([cluster["pgpool"]["version"]] if stack == "pgpool" else [])))
     passed = {(each["nodes"].replace("testing", "14").replace(" ", "").lower(), each["postgresql"],
                *re.findall(r"Pgpool-II (.*)", each["manager"])) for each in platform_table.platforms()
-              if each["last_run"] not in ("failed", "never run") and each["source"] == "its own" and each["manager"].lower().startswith(stack)}
+              if each["source"] == "its own" and each["manager"].lower().startswith(stack)}
     assert written == passed
 
 

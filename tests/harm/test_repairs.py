@@ -147,7 +147,11 @@ def test_a_primary_whose_directory_was_emptied_is_copied(cluster):
 
 def test_a_damaged_primary_gives_its_role_away(cluster):
     primary, *_ = roles(cluster)
+    cluster.sql(primary, "SELECT pg_create_physical_replication_slot('theirs', true)")
     cluster.on(primary, "rm", "-r", f"{data_of(cluster, primary)}/pg_twophase")
+    # Not while that might lose another program's slot. It looks once a minute.
+    assert not wait_for(lambda: set(cluster.primaries()) - {primary}, 90, 3)
+    cluster.sql(primary, "SELECT pg_drop_replication_slot('theirs')")
     has_failed_over(cluster, primary)
     is_healthy(cluster)
 

@@ -3,7 +3,7 @@
 import pytest
 from failoverlib.cluster import HANGS, wait_for
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from harmless import KIND, at, flat, meanwhile, roles
+from harmless import KIND, at, data_of, flat, meanwhile, roles, service
 from steps import ask, changed, is_healthy
 
 pytestmark = pytest.mark.cluster(KIND)
@@ -17,14 +17,17 @@ ROWS = 'TABLE "Orders" ORDER BY id'
 
 
 def test_deleted_rows_come_back(cluster):
-    roles(cluster)
+    node = roles(cluster)[1]
     assert ask(cluster, at(cluster), SHOP) == ""
     before = ask(cluster, at(cluster), ROWS)
     assert pgmahout(cluster, "backup", "mark", "whole").code == 0
     ask(cluster, at(cluster), 'DELETE FROM "Orders" WHERE id < 3; INSERT INTO "Orders" DEFAULT VALUES')
     present = ask(cluster, at(cluster), ROWS)
     words = ("restore", "--database", "ledger", "--table", '"Orders"', "--to-name", "whole", "--as")
-    ended = pgmahout(cluster, *words, "as it was")
+    # A test restore holds this lock.
+    with service(cluster, node, "flock", f"{data_of(cluster, node)}.pgmahout-restored.lock", "sleep", "15"):
+        ended = pgmahout(cluster, *words, "as it was", "--on", node)
+    assert "waiting for another restore" in ended.said
     assert 'public."as it was" has 3 rows, and belongs to ledger' in ended.said and ended.code == 0, ended.said
     assert ask(cluster, at(cluster), 'TABLE "as it was" ORDER BY id') == before
     assert ask(cluster, at(cluster), ROWS) == present

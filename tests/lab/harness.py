@@ -1,4 +1,4 @@
-"""pytest's side of the lab: the fixture `cluster`, stories, parts, and the record of seconds."""
+"""pytest's side of the lab: the fixture `cluster`, stories, and the record of seconds."""
 
 import json
 import re
@@ -18,8 +18,7 @@ all_seconds = Counter()
 
 def pytest_addoption(parser):
     options = parser.getgroup("lab")
-    options.addoption("--story", metavar="NAME", help="only the steps of this story")
-    options.addoption("--part", metavar="K/N", help="of the chosen tests only every Nth, beginning with the Kth")
+    options.addoption("--story", action="append", metavar="NAME", help="only the steps of these stories")
     options.addoption("--keep", action="store_true", help="leave the lab as it is in the end")
 
 
@@ -53,11 +52,8 @@ def cluster(request, kind, story_name):
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
-    if name := config.getoption("--story"):
-        items[:] = [item for item in items if hasattr(item, "callspec") and item.callspec.params.get("story_name") == name]
-    if part := config.getoption("--part"):
-        number, count = map(int, part.split("/"))
-        items[:] = items[number - 1::count]
+    if names := config.getoption("--story"):
+        items[:] = [item for item in items if hasattr(item, "callspec") and item.callspec.params.get("story_name") in names]
 
 
 @pytest.hookimpl(hookwrapper=True)

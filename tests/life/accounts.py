@@ -42,5 +42,6 @@ def take(step, cluster, directory):
     step(cluster, directory)
     is_healthy(cluster)
     hold(cluster)
-    site.verified(cluster)
+    if "halfway" not in step.__name__:  # verify needs today's version on all nodes
+        site.verified(cluster)
     write_down(cluster)

@@ -13,7 +13,7 @@ import upgrades
 from aged import AgedCluster, becomes_todays
 from backuplib.places import Place
 from failoverlib import kinds, release, scenarios, site, stacks, watch
-from failoverlib.cluster import HANGS, wait_for
+from failoverlib.cluster import HANGS, ROOT, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
 from harness import stories
@@ -37,6 +37,22 @@ def is_made_by_the_last_release(cluster):
     cluster.is_described_by(release.command(source))
     cluster.append(OWN, SETTINGS)
     aged.is_put_to_use(source, cluster)
+
+
+def fails_over_halfway_through_its_upgrade(cluster, directory):
+    """First one standby has today's programs, and then both, beside the release's files."""
+    package, = (ROOT / "build/release").glob("pgmahout-node_*.deb")
+    for fault in (scenarios.kill_postmaster, lambda trial: scenarios.power_loss(trial, trial.primary)):
+        former, versions = cluster.primary(), cluster.everywhere(lambda host: cluster.on(host, "pgmahout", "--version"))
+        host = next(host for host, version in zip(cluster.names, versions) if host != former and version != release.VERSION)
+        cluster.put(host, "/root/today.deb", package.read_bytes())
+        cluster.on(host, "sh", "-c", "dpkg -i /root/today.deb && systemctl restart pgmahout-guard pgmahout-heal", seconds=HANGS)
+        assert "different versions of pgmahout" in pgmahout(cluster, "status").said
+        assert "run site.yml" in pgmahout(cluster, "history").said
+        cluster.forget_changes()
+        played(cluster, fault, directory)
+        assert cluster.primary() != former
+    changed(cluster, "switchover")
 
 
 def gets_new_passwords(cluster, directory):
@@ -119,7 +135,7 @@ def handing_on(kind):
     return is_kept_for_the_next_story
 
 
-FIRST = (becomes_todays, gets_new_passwords)
+FIRST = (fails_over_halfway_through_its_upgrade, becomes_todays, gets_new_passwords)
 SECOND = (loses_its_primary, gets_a_new_major_version, is_as_the_inventory_says)
 RELEASED = kinds.Kind(AgedCluster, is_made_by_the_last_release, "released", ("tests/life", "tests/logical/application.py"))
 TODAYS = after(RELEASED, FIRST, "todays")

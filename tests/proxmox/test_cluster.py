@@ -29,6 +29,7 @@ def test_init_and_bootstrap_then_a_lost_vm_is_replaced_and_one_added(owner):
     owner.inits("debian12")
     owner.configure()
     (owner.mine / "group_vars/postgres/monitoring.yml").unlink()  # two processors cannot carry four of each
+    owner.type(PGMAHOUT, "machines", "create", "--yes")
     owner.type(PGMAHOUT, "bootstrap", "--yes")
     owner.has_vms("pve1", "pve2", "pve3")
 
@@ -42,6 +43,7 @@ def test_init_and_bootstrap_then_a_lost_vm_is_replaced_and_one_added(owner):
     owner.type("ansible-playbook", "playbooks/add_node.yml", "-e", "node=postgres4")
     owner.has_vms("pve1", "pve2", "pve3", "pve1")
     assert [owner.cluster.sql(name, "TABLE kept") for name in ("postgres3", "postgres4")] == ["7", "7"]
+    owner.cluster.show_kind()
 
     owner.type(PGMAHOUT, "machines", "destroy", "--confirm", "pgmahout")
     assert not proxmox.datacenter.vms and not (owner.home / "known_hosts").read_text("ascii")

@@ -12,6 +12,7 @@ from release_run import FILE, PASSED, RED, UNFINISHED
 from running import causes_in, counted
 
 SUITES = table.load(ROOT)
+NEED_NO_SERVER = ("checks", "completion", "exit-codes", "settings")
 SMALL = """
 [commit.build]
 about = ""
@@ -38,7 +39,23 @@ def git(root, *words):
 def test_every_test_file_is_run():
     words = {word for suite in SUITES.values() for word in suite.run.split()}
     files = git(ROOT, "ls-files", "tests/*/test_*")
-    assert files and not [file for file in files if not {file, str(Path(file).parent)} & words]
+    left = [file for file in files if not {file, str(Path(file).parent)} & words]
+    assert files and not [file for file in left if file not in (ROOT / "CONTRIBUTING.md").read_text("utf-8")], "no ring, and no search"
+
+
+def test_all_that_the_manual_describes_runs_on_real_servers(pgmahout):
+    """The runner fails a suite that has not shown what it claims."""
+    def help_of(*words):
+        return subprocess.run([pgmahout, *words, "--help"], stdout=subprocess.PIPE, text=True, check=True).stdout
+
+    commands = set(re.findall(r"^  ([a-z-]+) ", help_of().partition("Subcommands:")[2], re.M)) - set(NEED_NO_SERVER)
+    verbs = {name: re.search(r"^  (?:what|phase) TEXT:\{(.*)\}", help_of(name), re.M) for name in commands}
+    described = {f"pgmahout {name} {verb}".removesuffix(" make").strip()
+                 for name in commands for verb in (verbs[name][1].split(",") if verbs[name] else [""])}
+    described |= set(re.findall(r"`(\w+\.yml)`", (ROOT / "playbooks/README.md").read_text("utf-8")))
+    kinds = (ROOT / "docs/platforms.md").read_text("utf-8").partition("## Kinds of cluster")[2].partition("\n## ")[0]
+    described |= {"vagrant up", *re.findall(r"^\| \[(.*?)\]", kinds, re.M)}
+    assert described == {name for suite in SUITES.values() for name in suite.shows}
 
 
 def test_suites_follow_what_they_need():

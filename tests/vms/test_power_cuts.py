@@ -7,6 +7,7 @@ import json
 import machines
 import pytest
 from machines import on, pgmahout, sql
+from this_machine import VERSION
 
 pytestmark = pytest.mark.apart
 STATE, HOME = "/var/lib/pgmahout", "/data1/pgsql/15"
@@ -23,7 +24,7 @@ tail --pid=$agent -fc +$from {STATE}/journal.jsonl | {{ grep -q '"step":"freeze"
 
 
 def request(operation, **fields):
-    return json.dumps({"version": 1, "operation": operation, "deadline": 600, **fields})
+    return json.dumps({"version": VERSION, "operation": operation, "deadline": 600, **fields})
 
 
 class Standby:

@@ -3,6 +3,7 @@ import re
 
 import machines
 import pytest
+from failoverlib.shown import note_success
 from machines import must, type_in
 
 pytestmark = pytest.mark.apart
@@ -21,5 +22,6 @@ def test_vagrant_up_builds_a_cluster_that_verifies():
     networks = [must("virsh", "net-dumpxml", name) for name in must("virsh", "net-list", "--name").splitlines()]
     (private,) = [network for network in networks if "192.168.56." in network]
     assert "<dhcp>" not in private
+    note_success(["vagrant", "up"])
     machines.note_built()
     machines.verifies()

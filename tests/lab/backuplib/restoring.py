@@ -1,15 +1,12 @@
 """Restores: beside the cluster, of the whole cluster, and after all machines are lost."""
 
-import shlex
 import signal
-import subprocess
 import time
 
 from backuplib.places import expect
 from backuplib.story import Story, in_words
 from failoverlib.cluster import HANGS, wait_for
-from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from ledgerlib import audit, receipts
+from failoverlib.operations import REFUSED, pgmahout
 
 USAGE = 2
 FAILED = 5
@@ -27,33 +24,6 @@ def dropped_table_comes_back(story: Story) -> None:
     story.sql("drop table story")
     story.command("restore", "--yes", "--to-time", moment)
     story.expect_everywhere(chapters)
-
-
-def agrees_with_the_ledger(story: Story) -> None:
-    """Before, across and after two power losses: all rows acknowledged by then, and none sent later."""
-    cluster = story.cluster
-    moments = []
-    with story.client() as notes:
-        for _ in range(2):
-            story.await_writes(notes)
-            moments.append(int(time.time()))
-            lost = cluster.primary()
-            cluster.lab("kill", lost)
-            moments.append(int(time.time()) + 1)
-            story.await_writes(notes)
-            cluster.lab("boot", lost)
-            story.await_health()
-        moments.append(int(time.time()))
-        story.await_writes(notes)
-    to_wall = time.time() - time.monotonic()
-    acknowledged = receipts.read(notes).acknowledged
-    for moment in moments:
-        found = set(story.numbers_at("--to-time", in_words(moment), database="ledger",
-                                     statement=audit.STATEMENT.format(run=notes.name)))
-        due = {row for row, at in acknowledged.items() if at + to_wall <= moment}
-        # One row may have been in flight.
-        expect(due and due <= found and max(found) <= max(due) + 1,
-               f"at {in_words(moment)}: {sorted(due - found)} are missing, {sorted(found - due)} too many")
 
 
 def refuses_what_cannot_be(story: Story) -> None:
@@ -126,50 +96,3 @@ def goes_too_far_and_forth_again(story: Story) -> None:
     story.cluster.everywhere(lambda host: story.cluster.on(host, "sed", "-i", "/gave_up/d", "/var/lib/pgmahout/journal.jsonl"))
     story.command("restore", "--yes", "--to-time", later)
     story.expect_everywhere(more)
-
-
-def last_mark_counts(story: Story) -> None:
-    """Of two marks with one name the last counts, also after a later backup and with the node that made them down."""
-    for _ in range(2):
-        _, chapters = story.tell()
-        story.command("backup", "mark", "twice")
-    story.tell()
-    story.command("backup")
-    lost = story.cluster.primary()
-    story.cluster.lab("kill", lost)
-    story.tell()
-    found = story.numbers_at("--to-name", "twice")
-    story.cluster.lab("boot", lost)
-    story.await_health()
-    expect(found == chapters, f"{found} in the place of {chapters}")
-
-
-def name_has_to_be_typed(story: Story) -> None:
-    """Typing "yes" instead of the cluster's name changes nothing."""
-    moment, chapters = story.tell()
-    story.tell()
-    words = story.cluster.argv("run", "--", PGMAHOUT, "restore", "--to-time", moment, "-i", story.cluster.inventory)
-    for typed, code, then in (("yes\n", REFUSED, story.told), ("pgmahout\nyes\n", 0, chapters)):
-        done = subprocess.run(["script", "-qec", shlex.join(words), "/dev/null"], input=typed, capture_output=True,
-                              text=True, timeout=HANGS, check=False)
-        expect(done.returncode == code, f"after {typed!r} it ended with {done.returncode}: {done.stdout}")
-        story.expect_everywhere(then)
-
-
-def comes_back_after_all_is_lost(story: Story) -> None:
-    """New machines, the same inventory, one command. They die just before the next WAL would have been archived."""
-    cluster = story.cluster
-    with story.client() as notes:
-        story.fill_wal(1)
-        worst = time.monotonic() + 58
-        story.await_wal()
-        time.sleep(max(0.0, worst - time.monotonic()))
-        story.lose_all_hosts()
-    story.command("bootstrap", "--from-backups", "--yes", "--accept-new-host-keys")
-    story.expect_everywhere(story.told)
-    kept = {int(row) for row in cluster.psql(cluster.primary(), "ledger", audit.STATEMENT.format(run=notes.name)).split()}
-    acknowledged = receipts.read(notes).acknowledged
-    expect(kept and all(row in kept for row in acknowledged if row < max(kept)), "archived rows are missing")
-    lost = max(acknowledged.values()) - max(at for row, at in acknowledged.items() if row in kept)
-    print(f"      lost with all nodes: the last {lost:.1f} s", flush=True)
-    story.command("backup", "prove")

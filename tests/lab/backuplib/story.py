@@ -37,7 +37,6 @@ class Story:
         self.home = SYSTEM.home
         self.unit = cluster.unit
         self.told: list[int] = []
-        self.seed = 0
         self.password = LEDGER_PASSWORD
 
     def sql(self, statement: str) -> str:

@@ -1,1 +1,1 @@
-"""The parts of tests/cluster/test_drivers.py."""
+"""Clients that use real database drivers."""

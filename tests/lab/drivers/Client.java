@@ -3,7 +3,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** Writes numbered rows by pgjdbc behind HikariCP; see tests/cluster/test_drivers.py. */
+/** Writes numbered rows by pgjdbc behind HikariCP; see driverlib/clients.py. */
 public class Client {
   public static void main(String[] words) throws InterruptedException {
     HikariDataSource pool = new HikariDataSource();

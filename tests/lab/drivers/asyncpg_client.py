@@ -1,4 +1,4 @@
-"""Writes numbered rows by asyncpg; see tests/cluster/test_drivers.py."""
+"""Writes numbered rows by asyncpg; see driverlib/clients.py."""
 
 import asyncio
 import os

@@ -1,4 +1,4 @@
-// Writes numbered rows by pgx; see tests/cluster/test_drivers.py.
+// Writes numbered rows by pgx; see driverlib/clients.py.
 package main
 
 import (

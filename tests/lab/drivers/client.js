@@ -1,4 +1,4 @@
-// Writes numbered rows by node-postgres; see tests/cluster/test_drivers.py.
+// Writes numbered rows by node-postgres; see driverlib/clients.py.
 const { Pool } = require('pg')
 
 const [name, words] = process.argv.slice(2)

@@ -1,5 +1,5 @@
 <?php
-// Writes numbered rows by PDO; see tests/cluster/test_drivers.py.
+// Writes numbered rows by PDO; see driverlib/clients.py.
 [, $name, $words] = $argv;
 $inTransactions = (bool) getenv('IN_TRANSACTIONS');
 $session = null;

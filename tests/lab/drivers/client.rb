@@ -1,4 +1,4 @@
-# Writes numbered rows by Ruby's pg; see tests/cluster/test_drivers.py.
+# Writes numbered rows by Ruby's pg; see driverlib/clients.py.
 require 'pg'
 
 name, words = ARGV

@@ -1,4 +1,4 @@
-"""Writes numbered rows by psycopg or psycopg2; see tests/cluster/test_drivers.py."""
+"""Writes numbered rows by psycopg or psycopg2; see driverlib/clients.py."""
 
 import importlib
 import os

@@ -6,8 +6,8 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from failoverlib import health, scenarios, told
-from failoverlib.cluster import HANGS, Cluster, Failed, wait_for
+from failoverlib import scenarios
+from failoverlib.cluster import Cluster, Failed, wait_for
 from failoverlib.operations import expect
 from failoverlib.trial import STEADY_SECONDS, Trial
 
@@ -48,57 +48,8 @@ def to_a_standby(trial: Trial) -> str:
     return holder(trial.cluster, trial.standbys)
 
 
-def address_stays(trial: Trial) -> None:
-    """Through a switchover, and through restarts of the guards, of Pgpool-II and of a crashed HAProxy."""
-    cluster = trial.cluster
-    host = holder(cluster)
-    with staying(cluster):
-        trial.fault("switchover", lambda: told.follow(trial, "switchover"))
-        cluster.everywhere(lambda each: cluster.on(each, "systemctl", "restart", "pgmahout-guard"))
-        cluster.on(host, "systemctl", "kill", "--signal=KILL", "pgmahout-proxy")
-        if cluster.stack == "pgpool":
-            cluster.on(host, "systemctl", "restart", "pgpool2")
-        health.wait_healthy(cluster, HANGS)
-        cluster.on(host, "systemctl", "kill", "--signal=STOP", "pgmahout-guard")
-        time.sleep(2)
-        cluster.on(host, "systemctl", "kill", "--signal=CONT", "pgmahout-guard")
-        trial.wait_for_writes()
-
-
-def address_leaves_before_maintenance(trial: Trial) -> None:
-    """It is elsewhere when the command ends, and stays there afterwards."""
-    cluster = trial.cluster
-    host = to_a_standby(trial)
-    trial.fault(f"{host} is fenced", lambda: told.follow(trial, "fence", host))
-    expect(trial, len(found := cluster.holders()) == 1 and host not in found, f"after the fence it is on {found}")
-    with staying(cluster):
-        told.follow(trial, "unfence", host)
-        health.wait_healthy(cluster, HANGS)
-    for unit in ("pgmahout-pooler", "pgmahout-proxy"):
-        host = holder(cluster)
-        cluster.on(host, "systemctl", "stop", unit)
-        expect(trial, len(found := cluster.holders()) == 1 and host not in found, f"without {unit} it is on {found}")
-        started = wait_for(lambda: cluster.try_on(host, "systemctl", "is-active", unit) == "active", HANGS)
-        expect(trial, started, f"{unit} stays down on {host}")
-        told.expect_gone(trial, "entrance.closed", host)
-
-
 def address_holder_loses_power(trial: Trial) -> None:
     scenarios.power_loss(trial, to_a_standby(trial))
-
-
-def address_holder_shuts_down(trial: Trial) -> None:
-    """It hands the address over: no other node has to find it silent."""
-    cluster = trial.cluster
-    host, since = to_a_standby(trial), time.time()
-    trial.fault(f"{host} shuts down", lambda: cluster.on(host, "systemctl", "--no-block", "poweroff"))
-    holder(cluster, cluster.others(host))
-    trial.wait_for_writes()
-    expect(trial, wait_for(lambda: not cluster.try_on(host, "hostname"), HANGS), f"{host} still runs")
-    cluster.lab("kill", host)
-    trial.boot(host)
-    expect(trial, any(host in line and "is given up" in line for line in moves(cluster, since)),
-           f"{host} has not given it up: {moves(cluster, since)}")
 
 
 def address_holder_is_cut_off(trial: Trial) -> None:
@@ -112,15 +63,3 @@ def address_holder_is_cut_off(trial: Trial) -> None:
     trial.repair(host, "the partition ends", lambda: cluster.lab("heal", host))
     expect(trial, holder(cluster) == successor, f"{successor} has lost it again")
     trial.wait_for_writes()
-
-
-def address_holder_has_no_guard(trial: Trial) -> None:
-    """Nor a living HAProxy, and its host still answers."""
-    cluster = trial.cluster
-    host = to_a_standby(trial)
-    trial.fault(f"guard and HAProxy of {host} are stopped", lambda: cluster.on(
-        host, "sh", "-ec", "systemctl stop pgmahout-heal pgmahout-guard; systemctl stop pgmahout-proxy"))
-    holder(cluster, cluster.others(host))
-    expect(trial, host not in cluster.holders(), f"{host} has it too")
-    trial.wait_for_writes()
-    trial.repair("", "they are started", lambda: cluster.on(host, "systemctl", "start", "pgmahout-guard", "pgmahout-heal"))

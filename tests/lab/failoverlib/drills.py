@@ -12,7 +12,6 @@ from failoverlib.cluster import ROOT
 from failoverlib.operations import OK, Ended, expect, expect_valid, pgmahout
 from failoverlib.trial import Scenario, Trial
 
-SCENARIOS = ("crash", "leader", "partition", "power", "switchover")
 ROUNDS = 3
 PAGES = ROOT / "build/test-logs"
 # How far the gaps that two ledgers measure may differ. Each client logs in by itself after a failover, and on busy

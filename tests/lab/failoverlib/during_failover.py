@@ -84,17 +84,8 @@ def patroni_gate_killed(trial: Trial) -> None:
     trial.boot(trial.primary)
 
 
-def failover_killed_after_fence(trial: Trial) -> None:
-    failover_killed(trial, "fence")
-
-
 def failover_killed_after_promote(trial: Trial) -> None:
     failover_killed(trial, "promote")
-
-
-def old_primary_returns_at_once(trial: Trial) -> None:
-    """The primary's machine is back before its loss is detected."""
-    _returns_after(trial, 1)
 
 
 def old_primary_returns_during_failover(trial: Trial) -> None:

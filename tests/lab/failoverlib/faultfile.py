@@ -29,18 +29,6 @@ postmaster() { head -n 1 "$(data)/postmaster.pid"; }
 pcp() { tool=$1; shift; timeout 20 sudo -u postgres -E "$tool" -h 127.0.0.1 -w -U pgpool "$@"; }
 etcd() { tls=/etc/pgmahout/tls; . /etc/pgmahout/etcd.env; env -i etcdctl --endpoints "$ETCD_ADVERTISE_CLIENT_URLS" \\
   --cacert $tls/members.crt --cert $tls/member.pem --key $tls/member.pem "$@"; }
-# The shared disk can fail for etcd while PostgreSQL's disks stay well.
-etcd_to_shared_disk() { own=/var/lib/pgmahout-etcd; shared=/srv/shared/etcd-$(hostname)
-  systemctl stop pgmahout-etcd; rm -rf "$shared"; cp -a $own "$shared"; mount --bind "$shared" $own
-  systemctl start pgmahout-etcd; until etcd endpoint health; do sleep 1; done; }
-etcd_to_own_disk() { own=/var/lib/pgmahout-etcd; shared=/srv/shared/etcd-$(hostname)
-  systemctl stop pgmahout-etcd; umount $own; rm -r $own/member; mv "$shared/member" $own
-  systemctl start pgmahout-etcd; until etcd endpoint health; do sleep 1; done; }
-# Patroni undoes a cascade that it did not make itself.
-replicate_from() { sed -i "s/^{/{ \\"tags\\": {\\"replicatefrom\\": \\"$1\\"},/" /etc/pgmahout/patroni.yml
-  systemctl reload pgmahout-patroni
-  until [ "$(sql "SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = "$2" ]; do sleep 0.1; done; }
-replicate_from_leader() { sed -i 's/^{ "tags".*/{/' /etc/pgmahout/patroni.yml; systemctl reload pgmahout-patroni; }
 replace_primary() { case $unit in
   *patroni) patronictl -c /etc/pgmahout/patroni.yml switchover --force ;;
   *) pcp pcp_detach_node -n "$1" ;;
@@ -56,7 +44,7 @@ at_promotion() { case $unit in
   [ -z "$1" ] || until [ "$(sql 'SHOW recovery_end_command')" = "$1" ]; do sleep 0.2; done; }
 """
 ROLES = ("primary", "standby", "other", "leader", "standbys", "all")
-KEYS = {"row", "fault", "leader", "stack", "settings", "set_up", "break", "hold", "heal", "expect"}
+KEYS = {"row", "fault", "leader", "settings", "set_up", "break", "hold", "heal", "expect"}
 EXPECTATIONS = {"writes", "promoted", "calm", "within"}
 TO_SETTLE = 20.0  # seconds, after which who is primary does not change any more
 WORD = re.compile(r"<(primary|standby|other|leader)(\.address|\.number)?>")
@@ -86,7 +74,6 @@ class Fault:
     promoted: bool | None = None
     calm: bool = False
     within: float = 0
-    stack: str = ""  # the only one that it is played on
 
     def play(self, trial: Trial) -> None:
         roles = roles_of(trial)
@@ -186,8 +173,7 @@ def load(path: Path) -> Fault:
     return Fault(path.stem, said["row"], said["fault"], said.get("leader", ""),
                  said.get("settings", ""), said.get("set_up", []), said["break"],
                  said.get("hold", 8), said.get("heal", []), expect.get("writes", True),
-                 promoted.get(STACK) if isinstance(promoted, dict) else promoted, expect.get("calm", False), expect.get("within", 0),
-                 said.get("stack", ""))
+                 promoted.get(STACK) if isinstance(promoted, dict) else promoted, expect.get("calm", False), expect.get("within", 0))
 
 
 def all_faults() -> list[Fault]:

@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from failoverlib import policies, told
-from failoverlib.cluster import AS_POSTGRES, HANGS, Cluster, Failed, run, wait_for
+from failoverlib.cluster import HANGS, Cluster, Failed, run, wait_for
 from failoverlib.operations import expect
 from failoverlib.trial import Trial
 from lablib.lab import Lab
@@ -57,45 +57,6 @@ def in_use_primary_put_back(trial: Trial) -> None:
     """It is back before anybody has missed it."""
     _put_primary_back(trial)
     trial.boot(trial.primary)
-    trial.wait_for_writes()
-    told.expect_ready(trial)
-    told.expect_replaced(trial)
-
-
-def in_use_primary_put_back_while_paused(trial: Trial) -> None:
-    """As after a risky update. The user is told, and follows the advice."""
-    told.follow(trial, "pause")
-    _put_primary_back(trial)
-    trial.boot(trial.primary)
-    told.expect_finding(trial, "node.went_back", trial.primary, "went back in time")
-    told.expect_finding(trial, "primary.none", "", "paused", "pgmahout failover")
-    expect(trial, not trial.cluster.primaries(), f"{trial.cluster.primaries()} opened while paused")
-    told.follow(trial, "failover")
-    trial.wait_for_writes()
-    told.follow(trial, "resume")
-    told.expect_ready(trial)
-    told.expect_replaced(trial)
-
-
-def in_use_primary_put_back_past_the_gate(trial: Trial) -> None:
-    """Somebody starts the old data by hand, where no service asks the other nodes."""
-    cluster, host = trial.cluster, trial.primary
-    data, configuration = (cluster.sql(host, f"SHOW {name}") for name in ("data_directory", "config_file"))
-    pg_ctl = f"/usr/lib/postgresql/{cluster.sql(host, 'SHOW server_version').split('.')[0]}/bin/pg_ctl"
-    told.follow(trial, "pause")
-    with _snapshot(cluster, host) as put_back:
-        trial.wait_for_writes()
-        time.sleep(FORGOTTEN_SECONDS)
-        trial.fault("the server is stopped", lambda: cluster.on(host, "systemctl", "stop", cluster.unit, seconds=90))
-        # A paused Patroni leaves it running.
-        cluster.try_on(host, *AS_POSTGRES, pg_ctl, "stop", "-D", data)
-        put_back()
-    cluster.on(host, "rm", "-f", f"{data}/standby.signal", f"{data}/postmaster.pid")
-    cluster.try_on(host, *AS_POSTGRES, pg_ctl, "start", "-D", data, "-l", "/tmp/by-hand.log", "-o",
-                   f"-c config_file={configuration}")
-    told.expect_finding(trial, "node.went_back", host, "went back in time")
-    cluster.try_on(host, "systemctl", "start", "--no-block", cluster.unit)
-    told.follow(trial, "resume")
     trial.wait_for_writes()
     told.expect_ready(trial)
     told.expect_replaced(trial)

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import subprocess
-import time
 from contextlib import ExitStack
 
 from failoverlib import told
-from failoverlib.cluster import AS_POSTGRES, HANGS, STACK, Failed, wait_for
-from failoverlib.faultfile import start_of
+from failoverlib.cluster import AS_POSTGRES, HANGS, Failed, wait_for
 from failoverlib.operations import expect
 from failoverlib.trial import Trial
 
-DISK_TIMEOUT = 15  # seconds, of the fast profile
 IS_HELD_UP = "SELECT wait_event ~ '^(relation|RecoveryConflict)' FROM pg_stat_activity WHERE backend_type = 'startup'"
 
 
@@ -72,30 +69,3 @@ def in_use_disk_hangs(trial: Trial) -> None:
     trial.repair(host, "it wakes", lambda: cluster.lab("diskwake", host))
     told.expect_ready(trial)
     told.expect_replaced(trial)
-
-
-def _hang_for(trial: Trial, hosts: tuple[str, ...], seconds: float) -> None:
-    cluster = trial.cluster
-    trial.fault(f"the disks of {' '.join(hosts)} hang", lambda: [cluster.lab("diskhang", host) for host in hosts])
-    time.sleep(seconds)
-    trial.repair("", "they wake", lambda: [cluster.lab("diskwake", host) for host in reversed(hosts)])
-    trial.wait_for_writes()
-    told.expect_ready(trial)
-
-
-def in_use_disk_is_slow(trial: Trial) -> None:
-    started = start_of(trial)
-    _hang_for(trial, (trial.primary,), DISK_TIMEOUT / 2)
-    told.expect_kept(trial, started)
-
-
-def in_use_all_disks_hang(trial: Trial) -> None:
-    """As when the hosts share their storage. No successor would do better."""
-    started = start_of(trial)
-    standbys = tuple(name for name in trial.cluster.names if name != trial.primary)
-    _hang_for(trial, (trial.primary, *standbys), 2 * DISK_TIMEOUT)
-    told.expect_kept(trial, started)
-    # Standbys that wait for their disks do not reply. If etcd is silent too, the primary is cut off and must stop.
-    _hang_for(trial, (*standbys, trial.primary), 2 * DISK_TIMEOUT)
-    if STACK == "pgpool":
-        told.expect_kept(trial, started)

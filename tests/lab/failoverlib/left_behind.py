@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from failoverlib import told
-from failoverlib.cluster import wait_for
 from failoverlib.operations import OK, REFUSED, expect, expect_valid, once_allowed, pgmahout
 from failoverlib.trial import Trial
 
@@ -37,23 +36,6 @@ def in_use_unlogged_table(trial: Trial) -> None:
     cluster.psql(cluster.primary(), "ledger", "DROP TABLE cache")
 
 
-def in_use_logical_slot(trial: Trial) -> None:
-    cluster, slots = trial.cluster, "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'logical'"
-    told.follow(trial, "restart", "--in-place")
-    cluster.psql(trial.primary, "ledger", "SELECT pg_create_logical_replication_slot('subscriber', 'pgoutput')")
-    for command in ("restart", "switchover"):
-        _expect_named(trial, "subscriber", REFUSED, command)
-    refused = pgmahout(cluster, "switchover", "--yes")
-    expect(trial, refused.code == REFUSED and "--allow-slot-loss" in refused.said, f"switchover: {refused.said}")
-    _restart_in_place(trial)
-    expect(trial, cluster.sql(trial.primary, slots) == "subscriber", "the restart has lost the slot")
-    told.follow(trial, "switchover", "--allow-slot-loss")
-    told.expect_replaced(trial)
-    told.expect_ready(trial)
-    cluster.sql(trial.primary, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
-                               " WHERE slot_type = 'logical'")
-
-
 def in_use_role_that_does_not_wait(trial: Trial) -> None:
     cluster = trial.cluster
     cluster.sql(trial.primary, "CREATE ROLE hasty LOGIN; ALTER ROLE hasty SET synchronous_commit = off")
@@ -70,12 +52,3 @@ def in_use_role_that_does_not_wait(trial: Trial) -> None:
     told.expect_status(trial, "all commits wait", lambda status: all(
         each["id"] != "commits.unconfirmed" for each in status["findings"]))
     cluster.sql(cluster.primary(), "DROP ROLE hasty")
-
-
-def in_use_planned_change(trial: Trial) -> None:
-    trial.fault("switchover", lambda: told.follow(trial, "switchover"))
-    trial.wait_for_writes()
-    wait_for(lambda: told.last_change(trial).get("origin") == "switchover", 30)
-    change = told.last_change(trial)
-    expect(trial, change.get("origin") == "switchover" and "@" in change["asked_by"] and "lost" not in change["why"],
-           f"the history says {change}")

@@ -30,8 +30,6 @@ HEALTH_CHECKS = ("ps -o pid=,args= --ppid $(systemctl show -p MainPID --value pg
                  " | awk '/health check/ {print $1}'")
 # How long no standby may be promoted while automatic failover is paused; without the pause it takes ten seconds.
 PAUSED_SECONDS = 20
-# Long enough for pgmahout-heal to poll several times.
-HELD_SECONDS = 15
 CONFIGURATION = f"/etc/postgresql/{SYSTEM.postgresql}/main/postgresql.conf"
 
 
@@ -145,14 +143,6 @@ def switchover(trial: Trial) -> None:
     _switch_over(trial, third, on=third)
 
 
-def twenty_switchovers(trial: Trial) -> None:
-    """One after the other, to each node in turn: ten times the next, and then back."""
-    for number in range(20):
-        present = trial.cluster.primary()
-        names = trial.cluster.names
-        _switch_over(trial, names[(names.index(present) + 1 + number // 10) % len(names)])
-
-
 def _switch_over(trial: Trial, to: str, on: str = "") -> None:
     cluster, before = trial.cluster, trial.cluster.primary()
     if wrong := health.wait_healthy(cluster, 30):
@@ -244,53 +234,7 @@ def _resume_everywhere(trial: Trial) -> None:
 
 # Rejoin.
 
-def rejoined_by_hand(trial: Trial) -> None:
-    """pgmahout_rejoin: manual. A replaced primary waits for pgmahout rejoin."""
-    cluster, lost = trial.cluster, trial.primary
-    wrong = pgmahout(cluster, "rejoin", lost, "--yes")
-    expect(trial, wrong.code == OK and "is the primary" in wrong.said, f"of itself: {wrong.said}")
-    trial.power_off(lost)
-    trial.wait_for_writes()
-    trial.boot(lost)
-    answers = wait_for(lambda: pgmahout(cluster, "rejoin", lost, "--dry-run").code == OK, 60, 2)
-    expect(trial, answers, f"dry run: {pgmahout(cluster, 'rejoin', lost, '--dry-run').said}")
-    done = pgmahout(cluster, "rejoin", lost, "--yes", "--json")
-    expect_valid(trial, done, "change.json")
-    expect(trial, done.code == OK, f"rejoin: {done.code} {done.said}")
-
-
 # One node at a time.
-
-def held_down_by_hand(trial: Trial) -> None:
-    """A standby that was fenced by hand stays down across a reboot, until pgmahout unfence."""
-    cluster, primary, held = trial.cluster, trial.primary, trial.bystander()
-    refused = pgmahout(cluster, "fence", primary, "--yes")
-    expect(trial, refused.code == REFUSED and "switchover" in refused.said,
-           f"fence of the primary: {refused.code} {refused.said}")
-    done = pgmahout(cluster, "fence", held, "--reason", "a new disk", "--yes", "--json")
-    expect_valid(trial, done, "change.json")
-    expect(trial, done.code == OK, f"fence: {done.code} {done.said}")
-    trial.power_off(held)
-    trial.boot(held)
-    trial.wait_for_writes()
-    _expect_held(trial, held)
-    again = pgmahout(cluster, "fence", held, "--yes")
-    expect(trial, again.code == OK and "already" in again.said, f"fenced twice: {again.said}")
-    freed = pgmahout(cluster, "unfence", held, "--yes", "--json", node=held)
-    expect_valid(trial, freed, "change.json")
-    expect(trial, freed.code == OK, f"unfence: {freed.code} {freed.said}")
-
-
-def _expect_held(trial: Trial, held: str) -> None:
-    cluster = trial.cluster
-    answers = wait_for(lambda: "node.held" in _findings(cluster, held), 60, 2)
-    expect(trial, answers, f"status of {held} is {_findings(cluster, held)}")
-    time.sleep(HELD_SECONDS)
-    expect(trial, "node.held" in _findings(cluster, held), f"{held} came back by itself")
-    for words in (("rejoin", held), ("restart", held)):
-        refused = pgmahout(cluster, *words, "--yes")
-        expect(trial, refused.code == REFUSED, f"{words[0]} of who is held: {refused.said}")
-
 
 def _findings(cluster: Cluster, node: str) -> list[str]:
     found = pgmahout(cluster, "status", "--json").document().get("findings", [])

@@ -25,10 +25,7 @@ def built(commit: str) -> Path:
     source.mkdir(parents=True, exist_ok=True)
     archive = subprocess.run(["git", "-C", ROOT, "archive", commit], stdout=subprocess.PIPE, check=True)
     subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
-    # Releases before 0.4.0 are written for the distribution's compiler. Later ones ask for theirs.
-    build = f'root={source} && . "$root/tests/support.sh" && build_package'
-    older = () if (source / "cmake/Compiler.cmake").exists() else ("PATH=/usr/sbin:/usr/bin", "CXX=g++")
-    done = run("env", *older, "bash", "-c", build, seconds=3600)
+    done = run("bash", "-c", f'root={source} && . "$root/tests/support.sh" && build_package', seconds=3600)
     if done.returncode != 0:
         raise Failed(f"the release was not built: {done.stdout}")
     (source / "build/done").touch()

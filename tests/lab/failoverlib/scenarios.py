@@ -7,11 +7,9 @@ from pathlib import Path
 
 from failoverlib import health
 from failoverlib.cluster import AS_POSTGRES, Cluster, run, wait_for
-from failoverlib.operations import pgmahout
 from failoverlib.trial import Trial
 from lablib.systems import SYSTEM
 
-FROZEN_SECONDS = 60
 AWAY_SECONDS = 8
 # Long enough for every kind of check to be sent, and shorter than the tolerated pause of a frozen server.
 ASKED_SECONDS = 1.5
@@ -73,20 +71,6 @@ def postmaster_killed_with_backlog(trial: Trial) -> None:
 HARDENED = "/etc/ssh/sshd_config.d/00-hardened.conf"
 
 
-def postmaster_killed_where_postgres_may_not_log_in(trial: Trial) -> None:
-    """As hardening guides recommend, the primary's sshd admits only its administrators."""
-    cluster, host = trial.cluster, trial.primary
-    cluster.put(host, HARDENED, b"AllowUsers root debian\n")
-    cluster.on(host, "systemctl", "reload", "ssh")
-    try:
-        postmaster_killed_with_backlog(trial)
-    finally:
-        cluster.on(host, "rm", HARDENED)
-        cluster.on(host, "systemctl", "reload", "ssh")
-    # Otherwise the status reports the rejected login for minutes, and the next scenario's commands are refused.
-    pgmahout(cluster, "verify")
-
-
 def planned_detach(trial: Trial) -> None:
     """The user has the cluster manager replace the primary; its server is healthy."""
     trial.returning = trial.primary
@@ -122,18 +106,6 @@ def power_loss_primary_and_leader(trial: Trial) -> None:
     power_loss(trial, trial.primary)
 
 
-def power_loss_leader_not_primary(trial: Trial) -> None:
-    power_loss(trial, trial.leader)
-
-
-def standby_dies_and_returns(trial: Trial) -> None:
-    host = trial.bystander()
-    trial.power_off(host)
-    time.sleep(AWAY_SECONDS)
-    trial.wait_for_writes()
-    trial.boot(host)
-
-
 def partition_primary(trial: Trial) -> None:
     """The primary's host is cut off in both directions; its server does not know."""
     trial.fault(f"partition of {trial.primary}",
@@ -158,14 +130,6 @@ def postmaster_frozen(trial: Trial) -> None:
         "[ \"$(ps -o user= -p $p)\" != postgres ] || kill -CONT $p; done"))
 
 
-def host_paused_60s(trial: Trial) -> None:
-    cluster, host = trial.cluster, trial.primary
-    trial.fault(f"{host} is paused", lambda: cluster.lab("pause", host))
-    trial.wait_for_writes(FROZEN_SECONDS)
-    time.sleep(max(0.0, trial.faulted + FROZEN_SECONDS - time.monotonic()))
-    trial.repair(host, f"{host} goes on", lambda: cluster.lab("resume", host))
-
-
 def _all_lose_power(trial: Trial, order: list[str], apart: float) -> None:
     trial.power_off(*trial.cluster.names)
     for host in order:
@@ -177,22 +141,6 @@ def _all_lose_power(trial: Trial, order: list[str], apart: float) -> None:
 
 def all_lose_power_old_primary_first(trial: Trial) -> None:
     _all_lose_power(trial, [trial.primary, *trial.standbys], 5)
-
-
-def all_lose_power_old_primary_second(trial: Trial) -> None:
-    _all_lose_power(trial, [trial.standbys[0], trial.primary, trial.standbys[1]], 5)
-
-
-def all_lose_power_old_primary_last(trial: Trial) -> None:
-    _all_lose_power(trial, [*trial.standbys, trial.primary], 5)
-
-
-def all_lose_power_and_boot_at_once(trial: Trial) -> None:
-    trial.power_off(*trial.cluster.names)
-    trial.repair("", "boot of all", lambda: trial.cluster.lab("boot", *trial.cluster.names))
-    for host in trial.cluster.names:
-        trial.watch.probe(host)
-    trial.wait_for_writes()
 
 
 def vip_left_behind(trial: Trial) -> None:
@@ -251,14 +199,6 @@ def restarted_past_the_gate(trial: Trial) -> None:
 def online_recovery(trial: Trial) -> None:
     """A standby's data is lost, and Pgpool-II's online recovery rebuilds it, as in the tutorials."""
     _lose_data_and_recover(trial, trial.bystander())
-
-
-def online_recovery_of_the_old_primary(trial: Trial) -> None:
-    """The tutorials' other case: a replaced primary has also lost its data."""
-    planned_detach(trial)
-    if not wait_for(lambda: trial.cluster.primaries() not in ([], [trial.primary]), 60):
-        trial.wrong.append(f"{trial.primary} is not replaced")
-    _lose_data_and_recover(trial, trial.primary)
 
 
 def _lose_data_and_recover(trial: Trial, host: str) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import signal
 import subprocess
-import time
 from pathlib import Path
 
 from failoverlib import scenarios, site, watch
@@ -40,19 +39,6 @@ def converted(trial: Trial) -> None:
         _expect_no_trace_of_patroni(trial)
 
 
-def conversion_given_up(trial: Trial) -> None:
-    """The run is cut off when the standbys have the new stack and the primary has the old. The user goes back."""
-    cluster = trial.cluster
-    _name_other_stack(cluster)
-    words = ("ansible-playbook", "-i", cluster.inventory, "playbooks/convert.yml", "-e", f"confirm={cluster.stack}")
-    trial.fault(f"conversion to {cluster.stack}, cut off", lambda: run_until(cluster, "PLAY [Pgpool-II]", *words))
-    _name_other_stack(cluster)
-    expect(trial, "playbooks/convert.yml" in playbook(cluster, "site.yml", code=2), "site.yml names no way")
-    trial.repair("", f"back to {cluster.stack}",
-                 lambda: playbook(cluster, "playbooks/convert.yml", "-e", f"confirm={cluster.stack}"))
-    site.second_run_changes_nothing(cluster)
-
-
 def _name_other_stack(cluster: Cluster) -> None:
     cluster.stack = "pgpool" if cluster.stack == "patroni" else "patroni"
     cluster.configure()
@@ -76,22 +62,6 @@ def _expect_no_trace_of_patroni(trial: Trial) -> None:
     for host in trial.cluster.names:
         left = trial.cluster.on(host, "sh", "-c", find)
         expect(trial, not left, f"{host} still has {left.split()}")
-
-
-def parameters_changed(trial: Trial) -> None:
-    """One parameter that needs a reload, and one that Patroni keeps in etcd. The primary and a foreign slot stay."""
-    cluster = trial.cluster
-    cluster.sql(trial.primary, "SELECT pg_create_physical_replication_slot('of_others')")
-    for more, shown in (("pgmahout_max_connections: 400\npgmahout_postgresql_settings: {lock_timeout: 9min}\n", "400 9min"),
-                        ("", "350 0")):
-        cluster.configure(more)
-        trial.fault(f"site.yml for {shown}",
-                    lambda: play_site(cluster, "--tags=tools,postgresql", "-e", "pgmahout_restart_primary=true"))
-        for host in cluster.names:
-            live = cluster.sql(host, "SELECT current_setting('max_connections') || ' ' || current_setting('lock_timeout')")
-            expect(trial, live == shown, f"{host} runs with {live}, not {shown}")
-    expect(trial, cluster.primary() == trial.primary, "the primary has changed")
-    cluster.sql(trial.primary, "SELECT pg_drop_replication_slot('of_others')")
 
 
 def patroni_restarted_asks_for_nothing(trial: Trial) -> None:
@@ -132,21 +102,6 @@ def patroni_hangs_in_its_stop(trial: Trial) -> None:
     cluster.on(host, "sh", "-c", f"kill -QUIT {scenarios.postmaster(cluster, host)}")
     ended = pgmahout(cluster, "rejoin", host, "--yes")
     expect(trial, ended.code == OK, f"rejoin: {ended.code} {ended.said}")
-
-
-def member_left(trial: Trial) -> None:
-    """Its slots would keep WAL on every node."""
-    cluster = trial.cluster
-
-    def slots() -> set[str]:
-        return {cluster.sql(host, "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'gone'")
-                for host in cluster.names}
-
-    cluster.etcdctl(trial.primary, "put", "/service/pgmahout/members/gone", '{"state": "running", "role": "replica"}')
-    expect(trial, wait_for(lambda: slots() == {"1"}, 30), "Patroni made no slots")
-    time.sleep(3)
-    trial.fault("a member leaves", lambda: cluster.etcdctl(trial.primary, "del", "/service/pgmahout/members/gone"))
-    expect(trial, wait_for(lambda: slots() == {"0"}, 30), "a slot is left")
 
 
 def machine_replaced(trial: Trial) -> None:

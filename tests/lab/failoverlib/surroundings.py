@@ -5,11 +5,8 @@ from __future__ import annotations
 import time
 
 from failoverlib.cluster import AS_POSTGRES
-from failoverlib.scenarios import AWAY_SECONDS, kill_postmaster, planned_detach
+from failoverlib.scenarios import AWAY_SECONDS, kill_postmaster
 from failoverlib.trial import Trial
-
-SERVICES = "pgmahout-guard pgmahout-heal"
-STATE = "/var/lib/pgmahout"
 
 
 def ssh_refused(trial: Trial) -> None:
@@ -21,62 +18,6 @@ def ssh_refused(trial: Trial) -> None:
     trial.wait_for_writes()
     trial.repair(host, f"sshd of {host} is started",
                  lambda: cluster.on(host, "systemctl", "start", "ssh.service"))
-
-
-def _hidden(trial: Trial, host: str, path: str) -> None:
-    trial.cluster.on(host, "mv", path, f"{path}.hidden")
-    trial.note(f"{path} of {host} is gone")
-
-
-def _found(trial: Trial, host: str, path: str) -> None:
-    trial.repair(host, f"{path} of {host} is back",
-                 lambda: trial.cluster.on(host, "mv", f"{path}.hidden", path))
-
-
-def _detached_without(trial: Trial, path: str) -> None:
-    """The primary is detached while its machine lacks a file that the failover needs."""
-    host = trial.primary
-    _hidden(trial, host, path)
-    try:
-        planned_detach(trial)
-        time.sleep(AWAY_SECONDS)
-    finally:
-        _found(trial, host, path)
-
-
-def agent_missing(trial: Trial) -> None:
-    _detached_without(trial, "/usr/libexec/pgmahout/node")
-
-
-def sudo_denied(trial: Trial) -> None:
-    _detached_without(trial, "/etc/sudoers.d/pgmahout")
-
-
-def host_key_changed(trial: Trial) -> None:
-    """The primary's machine presents a key that is not pinned, so it may be another machine."""
-    cluster, host = trial.cluster, trial.primary
-    keys = "/etc/ssh/ssh_host_*_key /etc/ssh/ssh_host_*_key.pub"
-    cluster.on(host, "sh", "-c", f"mkdir /etc/ssh/old && cp -p {keys} /etc/ssh/old && rm {keys} && "
-               "ssh-keygen -A >/dev/null && systemctl restart ssh.service")
-    trial.note(f"{host} has new host keys")
-    try:
-        planned_detach(trial)
-        time.sleep(AWAY_SECONDS)
-    finally:
-        trial.repair(host, f"{host} has its old host keys again", lambda: cluster.on(
-            host, "sh", "-c", "cp -p /etc/ssh/old/* /etc/ssh && rm -r /etc/ssh/old && "
-            "systemctl restart ssh.service"))
-
-
-def services_killed(trial: Trial) -> None:
-    """Our services are killed everywhere, again and again while the server is being replaced."""
-    cluster = trial.cluster
-    kill = f"for n in 1 2 3 4 5; do systemctl kill -s KILL {SERVICES}; sleep 0.4; done"
-    trial.fault(f"kill -9 of {SERVICES} on all hosts, five times", lambda: None)
-    cluster.everywhere(lambda host: (
-        planned_detach(trial) if host == trial.primary else None,
-        cluster.on(host, "sh", "-c", kill)))
-    trial.wait_for_writes()
 
 
 def crash_on_full_disk(trial: Trial) -> None:

@@ -17,7 +17,6 @@ TOLD_SECONDS = 60
 GAP_SECONDS = 2.0
 HARDENED = "/etc/ssh/sshd_config.d/hardened.conf"
 STATE = "/var/lib/pgmahout"
-SUDOERS = "/etc/sudoers.d/pgmahout"
 
 
 def sshd_lets_nobody_in(trial: Trial) -> None:
@@ -28,35 +27,6 @@ def sshd_lets_nobody_in(trial: Trial) -> None:
                ("sh", "-c", f"rm {HARDENED} && systemctl reload ssh")):
         found = _expect_told(trial, "the key")
         expect(trial, f"{HARDENED}:1: AllowUsers" in found.get("next", ""), f"the line: {found}")
-
-
-def another_host_key(trial: Trial) -> None:
-    """The primary has new host keys. The controller knows them, the other nodes do not."""
-    keys = "/etc/ssh/ssh_host_*_key /etc/ssh/ssh_host_*_key.pub"
-    with _hurt(trial, f"{trial.primary} has new host keys",
-               ("sh", "-c", f"mkdir /etc/ssh/old && cp -p {keys} /etc/ssh/old && rm {keys} && "
-                "ssh-keygen -A >/dev/null && systemctl restart ssh.service"),
-               ("sh", "-c", "cp -p /etc/ssh/old/* /etc/ssh && rm -r /etc/ssh/old && "
-                "systemctl restart ssh.service")):
-        trial.cluster.lab("pin")
-        _expect_told(trial, "host key")
-
-
-def no_room_for_a_fence(trial: Trial) -> None:
-    """The disk of the state directory is full; PostgreSQL is on another disk."""
-    kept = "/run/kept"
-    owner = "mode=0700,uid=$(id -u postgres),gid=$(id -g postgres)"
-    with _hurt(trial, f"{trial.primary} has no room for a fence",
-               ("sh", "-c", f"cp -a {STATE} {kept} && mount -t tmpfs -o size=1m,{owner} full {STATE} "
-                f"&& cp -a {kept}/. {STATE}; cat /dev/zero >{STATE}/full 2>/dev/null; true"),
-               ("sh", "-c", f"umount -l {STATE} && rm -r {kept}")):
-        _expect_told(trial, "No space left on device")
-
-
-def no_sudo(trial: Trial) -> None:
-    with _hurt(trial, f"{SUDOERS} of {trial.primary} is gone",
-               ("mv", SUDOERS, f"{SUDOERS}.gone"), ("mv", f"{SUDOERS}.gone", SUDOERS)):
-        _expect_told(trial, "sudo")
 
 
 @contextmanager

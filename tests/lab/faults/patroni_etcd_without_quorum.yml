@@ -1,6 +1,5 @@
 ---
 row: ""
-stack: patroni
 fault: etcd is stopped on two hosts for longer than a lease lasts
 break:
   - standbys: systemctl stop pgmahout-etcd

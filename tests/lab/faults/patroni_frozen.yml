@@ -1,6 +1,5 @@
 ---
 row: ""
-stack: patroni
 fault: Patroni on the primary stands still for longer than its lease, while its server writes on
 break:
   - primary: systemctl kill --kill-whom=main --signal=STOP "$unit"

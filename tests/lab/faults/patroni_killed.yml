@@ -1,6 +1,5 @@
 ---
 row: ""
-stack: patroni
 fault: Patroni on the primary is killed
 break:
   - primary: systemctl kill --kill-whom=main --signal=KILL "$unit"

@@ -1,6 +1,5 @@
 ---
 row: ""
-stack: patroni
 fault: the lease of a healthy leader is revoked
 break:
   - standby: >-

@@ -4,7 +4,6 @@
 # startup process for a second, as a slow disk would, and the client takes two seconds to leave.
 row: ""
 fault: a standby that already serves a client is stopped before its service has finished starting
-stack: pgpool
 break:
   - standby: |
       systemctl stop "$unit"

@@ -31,7 +31,6 @@ class System:
 
 SYSTEMS = {"debian12": System("debian12", ("bookworm",), 15, "4.3"),
            "debian12-pg13": System("debian12", ("bookworm", "bullseye"), 13, "4.3", "pgmahout_packages: [postgresql-15]\n"),
-           "debian12-patroni": System("debian12", ("bookworm", "trixie"), 15, "4.3"),
            "debian12-vm": System("debian12", ("bookworm",), 15, "4.3"),
            "debian13": System("debian13", ("trixie",), 17, "4.6"),
            "debian13-cloud": System("debian13", ("trixie", "forky"), 17, "4.6", is_cloud=True),

@@ -35,6 +35,14 @@ TEST_CASE("equipment is compared among the nodes that report it") {
   CHECK(evidence[1].ends_with("3: could not list every extension"));
 }
 
+TEST_CASE("a value in pages does not run into its unit") {
+  test::World world;
+  auto& live = world.settings(1).parameters["work_mem"];
+  live.value = "25600";
+  live.unit = "8kB";
+  CHECK(test::check(world, "postgresql.settings").evidence.at(0).contains("25600 * 8kB"));
+}
+
 TEST_CASE("a mount that hangs on every node does not make their directories look alike") {
   test::World world;
   for (int id = 0; id < 3; ++id) world.node(id).equipment.erase("empty directory");
