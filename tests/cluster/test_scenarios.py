@@ -63,7 +63,7 @@ def attempt(cluster, case, directory, hold):
 
 
 @stories(commit=(kinds.INITIAL, (*site.CHECKS, dropped_table_comes_back, *EACH_COMMIT)),
-         release=(kinds.INITIAL, EACH_RELEASE),
+         release=(kinds.INITIAL, (site.second_run_changes_nothing, *EACH_RELEASE)),
          reference=(kinds.OLDER, OF_THE_REFERENCE),
          conversion=(kinds.OLDER, CONVERSION))
 def test_scenario(cluster, step, tmp_path, pytestconfig):

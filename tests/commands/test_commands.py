@@ -66,7 +66,7 @@ CASES = (
     (("diagnose", "n9"), HERE, REFUSED, "the cluster has no node n9"),
     (("diagnose", "--all", "--bundle", "/dev/null"), HERE, REFUSED, "already exists"),
     (("diagnose", "--all"), HERE, NO_ANSWER, "no node answers"),
-    (("diagnose", "--list"), NONE, OK, "`replication.password`"),
+    (("checks",), NONE, OK, "`replication.password`"),
     (("completion", "tcsh"), NONE, USAGE, "tcsh"),
     (("completion", "nodes"), NOWHERE, OK, ""),
     (("completion", "nodes"), HERE, OK, "n1\nn2\nn3\n"),

@@ -71,5 +71,4 @@ def etcd_logs_no_request(cluster: Cluster) -> None:
 
 
 CHECKS = (verified, strangers_reach_clients_ports_only, kernel_passes_clients_as_strangers, haproxy_ignores_no_line,
-          second_run_changes_nothing,
           *([model_races_as_patroni_does, etcd_logs_no_request] if STACK == "patroni" else []))

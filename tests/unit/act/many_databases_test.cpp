@@ -3,6 +3,7 @@
 #include "fake_node.hpp"
 #include "node/act/upkeep/statistics_keeper.hpp"
 #include "node/observe/collations.hpp"
+#include "node/observe/sql_values.hpp"
 
 using namespace pgmahout;
 
@@ -17,7 +18,7 @@ struct HundredDatabases : ports::Sql {
       if (query.text == observe::kOpenDatabases)
         for (int number = 0; number < 100; ++number) rows.rows.push_back({std::to_string(number)});
       else if (query.text.starts_with("SELECT current_setting") ||
- query.text.contains("AS counters") || query.text.contains("pg_backend_pid"))
+               query.text.contains("AS counters") || query.text.contains("pg_backend_pid"))
         rows.rows.push_back({"t"});
       return rows;
     }

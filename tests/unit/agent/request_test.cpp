@@ -35,29 +35,28 @@ TEST_CASE("requests that are understood") {
 }
 
 TEST_CASE("requests that are refused") {
-  for (const char* bad :
-       {"",
-        "{",
-        "[]",
-        "null",
-        "1",
-        "{}",
-        R"({"version":1})",
-        R"({"operation":"observe"})",
-        R"({"version":2,"operation":"observe"})",
-        R"({"version":"1","operation":"observe"})",
-        R"({"version":1,"operation":5})",
-        R"({"version":1,"operation":"rm"})",
-        R"({"version":1,"operation":"observe","extra":1})",
-        R"({"version":")" PGMAHOUT_VERSION R"(","operation":"stop","replace":true})",
-        R"({"version":1,"operation":"rejoin","primary":"a","replace":true})",
-        R"({"version":1,"operation":"unfence","primary":"a"})",
-        R"({"version":1,"operation":"observe","deadline":0})",
-        R"({"version":1,"operation":"observe","deadline":86401})",
-        R"({"version":1,"operation":"observe","deadline":"5"})",
-        R"({"version":1,"operation":"observe","deadline":1.5})",
-        R"({"version":1,"operation":"observe"} {})",
-        "\xff\xfe"})
+  for (const char* bad : {"",
+                          "{",
+                          "[]",
+                          "null",
+                          "1",
+                          "{}",
+                          R"({"version":1})",
+                          R"({"operation":"observe"})",
+                          R"({"version":2,"operation":"observe"})",
+                          R"({"version":"1","operation":"observe"})",
+                          R"({"version":1,"operation":5})",
+                          R"({"version":1,"operation":"rm"})",
+                          R"({"version":1,"operation":"observe","extra":1})",
+                          R"({"version":1,"operation":"start","replace":true})",
+                          R"({"version":1,"operation":"rejoin","primary":"a","replace":true})",
+                          R"({"version":1,"operation":"unfence","primary":"a"})",
+                          R"({"version":1,"operation":"observe","deadline":0})",
+                          R"({"version":1,"operation":"observe","deadline":86401})",
+                          R"({"version":1,"operation":"observe","deadline":"5"})",
+                          R"({"version":1,"operation":"observe","deadline":1.5})",
+                          R"({"version":1,"operation":"observe"} {})",
+                          "\xff\xfe"})
     CHECK_MESSAGE(!is_accepted(bad), bad);
 }
 

@@ -1,6 +1,7 @@
 #include "observe/inspection_json.hpp"
 
 #include <doctest/doctest.h>
+#include <fmt/ranges.h>
 
 #include "decide/verify/world.hpp"
 
@@ -40,7 +41,8 @@ TEST_CASE("a value in pages does not run into its unit") {
   auto& live = world.settings(1).parameters["work_mem"];
   live.value = "25600";
   live.unit = "8kB";
-  CHECK(test::check(world, "postgresql.settings").evidence.at(0).contains("25600 * 8kB"));
+  CHECK(fmt::to_string(fmt::join(test::check(world, "postgresql.settings").evidence, ""))
+            .contains("25600 * 8kB"));
 }
 
 TEST_CASE("a mount that hangs on every node does not make their directories look alike") {
