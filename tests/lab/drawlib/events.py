@@ -31,7 +31,7 @@ STATEMENTS = {
 
 def _a_host(trial: Trial, job: Job, dice: Dice) -> str:
     return {"primary": trial.primary, "concerned": job.operation.node,
-            "any": dice.pick("host", trial.cluster.names)}[dice.pick("whose", ("primary", "concerned", "any"))]
+            "any": operations.one_of(trial, dice, "host", trial.cluster.names)}[dice.pick("whose", ("primary", "concerned", "any"))]
 
 
 def _named(trial: Trial, host: str) -> str:
@@ -62,13 +62,13 @@ def killed_command(trial: Trial, job: Job, dice: Dice) -> Fault:
 def second_command(trial: Trial, job: Job, dice: Dice) -> Fault:
     line, second = dice.pick("second", SECOND_COMMANDS), []
     return Fault(f"a second command: {line}",
-                 lambda: second.append(Command(trial.cluster, job.command.line if line == "the same" else line)),
+                 lambda: second.append(job.start(job.command.line) if line == "the same" else Command(trial.cluster, line)),
                  lambda: second[0].wait(trial))
 
 
 def own_sql(trial: Trial, job: Job, dice: Dice) -> Fault:
     cluster, statement = trial.cluster, dice.pick("statement", STATEMENTS)
-    host = dice.pick("standby", trial.standbys) if "replay" in statement else trial.primary
+    host = operations.one_of(trial, dice, "standby", trial.standbys) if "replay" in statement else trial.primary
     session = '(echo "$0;"; sleep 600) | psql -XAtq -d ledger'
 
     def end() -> None:

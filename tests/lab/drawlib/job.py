@@ -24,8 +24,8 @@ TRIES = 4
 class Command:
     """It runs in the background, in a process group of its own."""
 
-    def __init__(self, cluster: Cluster, line: str) -> None:
-        self.line = line
+    def __init__(self, cluster: Cluster, line: str, patience: float = HANGS) -> None:
+        self.line, self.patience = line, patience
         self.said: list[str] = []
         self._steps = 0
         self.spoke = time.monotonic()
@@ -57,12 +57,12 @@ class Command:
             os.killpg(self._process.pid, number)
 
     def wait(self, trial: Trial) -> int:
-        """A command that is silent for long is killed. A crash and a hang are never an answer."""
+        """A crash and a hang are never an answer. A command that hangs may well go on printing."""
         def has_ended() -> bool:
             trial.watch.revive()
-            return self.code is not None or time.monotonic() - self.spoke > 2 * HANGS
+            return self.code is not None
 
-        wait_for(has_ended, 3600)
+        wait_for(has_ended, self.patience)
         if self.code in (None, INTERNAL_ERROR, -signal.SIGSEGV, -signal.SIGABRT):
             trial.wrong.append(f"honest: {self.line} {'hangs' if self.code is None else 'has crashed'}: {self.said[-1:]}")
             self.send(signal.SIGKILL)
@@ -79,7 +79,10 @@ class Job:
         """`begun` is the time before the operation was prepared."""
         self.trial, self.operation, self.begun = trial, operation, begun
         self._left = list(operation.commands)
-        self.command = Command(trial.cluster, self._left[0])
+        self.command = self.start(self._left[0])
+
+    def start(self, line: str) -> Command:
+        return Command(self.trial.cluster, line, HANGS / 2 + 10 * self.operation.steps)
 
     def run_to(self, step: int, seconds: float) -> bool:
         """Returns that long after that step; false if the operation has ended by then."""
@@ -91,7 +94,7 @@ class Job:
             self.command.wait(self.trial)
             step -= self.command.steps
             self._left.pop(0)
-            self.command = Command(self.trial.cluster, self._left[0])
+            self.command = self.start(self._left[0])
         return not wait_for(lambda: self.command.code is not None, seconds, 0.05)
 
     def finish(self, help_the_cluster: Callable[[], object]) -> bool:
@@ -99,12 +102,12 @@ class Job:
         code = self.command.wait(self.trial)
         for number, line in enumerate(self._left):
             if number:
-                code = Command(self.trial.cluster, line).wait(self.trial)
+                code = self.start(line).wait(self.trial)
             for _ in range(TRIES):
                 if code == 0:
                     break
                 help_the_cluster()
-                code = Command(self.trial.cluster, line).wait(self.trial)
+                code = self.start(line).wait(self.trial)
             if code != 0:
                 self.trial.wrong.append(f"whole: {line} does not finish the job")
                 break

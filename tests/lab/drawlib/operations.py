@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from drawlib.objects import Dice, data_directory
+from drawlib.objects import Dice
 from failoverlib import watch
 from failoverlib.cluster import Cluster, Failed
 from failoverlib.newer_packages import CLIENT, SERVER, Releases
@@ -29,12 +29,18 @@ class Operation:
     afterwards: Callable[[], object] = lambda: None
 
 
+def one_of(trial: Trial, dice: Dice, question: str, hosts: Sequence[str]) -> str:
+    """By its role, so that a seed means the same whichever node is primary."""
+    ranked = sorted(hosts, key=lambda host: host != trial.primary)
+    return ranked[int(dice.pick(question, map(str, range(len(ranked)))))]
+
+
 def _a_server(trial: Trial, dice: Dice) -> str:
-    return dice.pick("server", trial.cluster.servers)
+    return one_of(trial, dice, "server", trial.cluster.servers)
 
 
 def _a_standby(trial: Trial, dice: Dice) -> str:
-    return dice.pick("standby", trial.standbys)
+    return one_of(trial, dice, "standby", trial.standbys)
 
 
 def _changes(cluster: Cluster, hosts: Sequence[str], read: Callable[[str], str]) -> Callable[[], bool]:
@@ -66,7 +72,7 @@ def restart(trial: Trial, dice: Dice) -> Operation:
 
 
 def reboot(trial: Trial, dice: Dice) -> Operation:
-    cluster, node = trial.cluster, dice.pick("node", trial.cluster.names)
+    cluster, node = trial.cluster, one_of(trial, dice, "node", trial.cluster.names)
     return Operation([f"reboot {node} --yes"], 15, node,
                      _changes(cluster, [node], lambda host: cluster.on(host, "cat", "/proc/sys/kernel/random/boot_id")))
 
@@ -99,10 +105,10 @@ def new_passwords(trial: Trial, dice: Dice) -> Operation:
 def clone(trial: Trial, dice: Dice) -> Operation:
     cluster, node = trial.cluster, _a_standby(trial, dice)
     source = " --from-backups" if dice.one_in("way", 3) else ""
-    file = f"{data_directory(cluster, node)}/PG_VERSION"
     cluster.on(node, "systemctl", "stop", cluster.unit, seconds=120)  # or it would be left alone
-    return Operation([f"clone {node} --replace{source} --yes"], 3, node, _changes(
-        cluster, [node], lambda host: cluster.on(host, "stat", "-c", "%i %z", file)), stops_clients=True)
+    return Operation([f"clone {node} --replace{source} --yes"], 3, node,
+                     lambda: node in cluster.primaries() or cluster.sql(node, "SELECT status FROM pg_stat_wal_receiver") == "streaming",
+                     stops_clients=True)
 
 
 def backup(trial: Trial, dice: Dice) -> Operation:
@@ -157,7 +163,7 @@ def major_upgrade(trial: Trial, dice: Dice) -> Operation:
 
 
 def new_machine(trial: Trial, dice: Dice) -> Operation:
-    cluster, node = trial.cluster, dice.pick("node", trial.cluster.others(trial.primary))
+    cluster, node = trial.cluster, one_of(trial, dice, "node", trial.cluster.others(trial.primary))
     trial.power_off(node)
     cluster.lab("renew", node)
     cluster.lab("pin")

@@ -16,6 +16,8 @@ namespace {
 
 constexpr ports::Duration kNoProgress{30000};
 constexpr ports::Duration kPositionTimeout{2000};
+// A standby that was just pointed elsewhere goes on with its former sender for a moment.
+constexpr ports::Duration kOtherSenderTimeout{10000};
 
 // Tells how far a standby has come that is not streaming yet: it may have much to replay before it
 // connects. It answers only once it is consistent; until then its process names a file.
@@ -29,6 +31,7 @@ class ReplayReport {
 
   void poll() {
     const auto state = ask_server(context_, standby_, kPositionTimeout);
+    if (state) note_sender(*state);
     if (state && std::exchange(received_, state->position().lsn) != state->position().lsn)
       context_.deadline.note_progress();
     const auto replayed = state ? state->replay.bytes : begin_of_replayed_file();
@@ -40,7 +43,19 @@ class ReplayReport {
     report_.tell(replayed - begin_, end.bytes - std::min(end.bytes, begin_));
   }
 
+  /// The other node from which it has streamed for a while, as after a failover; or empty. That
+  /// WAL would count as progress for ever.
+  [[nodiscard]] std::string other_sender() const {
+    return context_.deadline.clock().since(sender_since_) < kOtherSenderTimeout ? "" : sender_;
+  }
+
  private:
+  void note_sender(const model::ServerState& state) {
+    auto sender = state.receiving ? observe::name_at(context_.cluster, state.sender_host) : "";
+    if (sender == primary_.name) sender.clear();
+    if (std::exchange(sender_, sender) != sender) sender_since_ = context_.deadline.clock().now();
+  }
+
   [[nodiscard]] std::uint64_t begin_of_replayed_file() {
     const auto name =
         standby_.id == context_.self.id ? context_.server.work_marks().replayed_file : "";
@@ -59,6 +74,8 @@ class ReplayReport {
   const model::Node& primary_;
   WorkReport report_;
   model::Lsn received_;
+  std::string sender_;
+  ports::TimePoint sender_since_;
   std::uint64_t begin_ = 0;
   std::uint64_t replayed_ = 0;
   std::uint64_t segment_bytes_ = 0;
@@ -99,7 +116,8 @@ model::Result<void> wait_until_streaming(const Context& context, const model::No
   const Context watched = watching(bounded, standby, observe::ServerWork::recovery);
   ReplayReport replay(watched, standby, primary);
   WalAhead ahead(context, primary);
-  const auto is_streaming = [&] {
+  std::string other;
+  const auto is_decided = [&] {
     if (streams_to(context, standby, primary) || replays_its_backlog(context, standby, primary))
       return true;
     if (standby.id == context.self.id && standby.has_server()) {
@@ -107,11 +125,15 @@ model::Result<void> wait_until_streaming(const Context& context, const model::No
       ahead.deliver();
     }
     replay.poll();
-    return false;
+    return !(other = replay.other_sender()).empty();
   };
-  const bool streams = ports::wait_until(is_streaming, watched.deadline, ports::Duration{200});
-  if (streams) return {};
-  return std::unexpected(not_streaming(standby, primary));
+  if (!ports::wait_until(is_decided, watched.deadline, ports::Duration{200}))
+    return std::unexpected(not_streaming(standby, primary));
+  if (other.empty()) return {};
+  return std::unexpected(model::Error{
+      .what = fmt::format("the standby streams from {}, and not from {}", other, primary.name),
+      .node = standby.name,
+      .hint = "the primary may have changed meanwhile: see pgmahout status"});
 }
 
 // The start ends only when the server is consistent, and a new copy replays for long before that.

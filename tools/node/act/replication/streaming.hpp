@@ -13,7 +13,8 @@ namespace pgmahout::act {
                                                    const model::Node& primary);
 
 /// Waits until the standby streams, or until a delayed one replays what it has. Gives up early,
-/// with error failed, if it makes no progress. This node's own slot is kept alive meanwhile.
+/// with error failed, if it makes no progress or streams from another node. This node's own slot is
+/// kept alive meanwhile.
 [[nodiscard]] model::Result<void> wait_until_streaming(const Context& context,
                                                        const model::Node& standby,
                                                        const model::Node& primary);
