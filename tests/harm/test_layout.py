@@ -56,14 +56,17 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     has_failed_over(cluster, standbys[0])
     cluster.lab("boot", standbys[0])
     is_as_before()
+    assert "keeps its old data" not in flat(pgmahout(cluster, "status"))
     cluster.on(standbys[0], "sh", "-c", f"rm -rf {data_of(cluster, standbys[0])}/* || :")
     assert wait_for(lambda: answers(cluster, standbys[0], "SELECT 1") and places(cluster, standbys[0]), HANGS)
     is_as_before()
+    # The remains have no control file, so they were kept.
+    cluster.on(standbys[0], "sh", "-c", f"rm -rf {data_of(cluster, standbys[0])}.pgmahout-kept-*")
     assert pgmahout(cluster, "backup", "mark", "placed").code == 0
     cluster.sql(cluster.primary(), "DROP TABLE placed")
     changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])
     is_as_before()
-    assert "keeps its old data" not in flat(pgmahout(cluster, "status"))
+    status_forgets(cluster, "keeps its old data")
 
 
 def test_one_setting_moves_the_wal_to_a_disk_of_its_own(cluster):

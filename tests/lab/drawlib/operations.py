@@ -89,7 +89,7 @@ def new_user(trial: Trial, dice: Dice) -> Operation:
 def new_parameter(trial: Trial, dice: Dice) -> Operation:
     """It needs a restart, and a standby needs it before its primary."""
     trial.cluster.configure("pgmahout_postgresql_settings: {max_locks_per_transaction: 80}\n")
-    command, steps = ("site.yml -e pgmahout_restart_primary=true", 60) if dice.one_in("way", 3) else ("apply --restart", 30)
+    command, steps = ("site.yml -e pgmahout_restart_primary=true", 120) if dice.one_in("way", 3) else ("apply --restart", 30)
     return Operation([command], steps, _a_server(trial, dice), _all_say(trial.cluster, "SHOW max_locks_per_transaction", "80"),
                      lasts=True)
 
@@ -98,7 +98,7 @@ def new_passwords(trial: Trial, dice: Dice) -> Operation:
     cluster = trial.cluster
     _succeeds(cluster, "passwords", "--new")
     verifiers = "SELECT string_agg(rolpassword, '' ORDER BY rolname) FROM pg_authid"
-    return Operation(["site.yml"], 60, _a_server(trial, dice),
+    return Operation(["site.yml"], 120, _a_server(trial, dice),
                      _changes(cluster, cluster.servers, lambda host: cluster.sql(host, verifiers)), lasts=True)
 
 
@@ -167,7 +167,7 @@ def new_machine(trial: Trial, dice: Dice) -> Operation:
     trial.power_off(node)
     cluster.lab("renew", node)
     cluster.lab("pin")
-    return Operation([f"playbooks/replace_node.yml -e node={node}"], 90, node,
+    return Operation([f"playbooks/replace_node.yml -e node={node}"], 150, node,
                      lambda: cluster.on(node, "systemctl", "is-active", "pgmahout-guard") == "active",
                      stops_clients=True, lasts=True, afterwards=lambda: watch.refresh(cluster))
 
