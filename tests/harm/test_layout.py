@@ -1,5 +1,7 @@
 """A node keeps its WAL and its tablespaces where they are."""
 
+import re
+
 import pytest
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
 from failoverlib.lab import play_site
@@ -60,13 +62,16 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     cluster.on(standbys[0], "sh", "-c", f"rm -rf {data_of(cluster, standbys[0])}/* || :")
     assert wait_for(lambda: answers(cluster, standbys[0], "SELECT 1") and places(cluster, standbys[0]), HANGS)
     is_as_before()
-    # The remains have no control file, so they were kept.
-    cluster.on(standbys[0], "sh", "-c", f"rm -rf {data_of(cluster, standbys[0])}.pgmahout-kept-*")
+    # The remains have no control file, so they were kept. status names them on all three disks.
+    named = status_says(cluster, "the WAL files directly in /srv/own/wal")
+    kept = re.findall(r"\S+pgmahout-kept-\S+Z|/srv/own/ts/\S*PG_\w+", flat(named))
+    assert len(kept) == 2, named.said
+    cluster.on(standbys[0], "sh", "-c", 'rm -r "$@" /srv/own/wal/0* /srv/own/wal/archive_status', "sh", *kept)
     assert pgmahout(cluster, "backup", "mark", "placed").code == 0
     cluster.sql(cluster.primary(), "DROP TABLE placed")
     changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])
     is_as_before()
-    status_forgets(cluster, "keeps its old data")
+    assert "keeps its old data" not in flat(pgmahout(cluster, "status"))
 
 
 def test_one_setting_moves_the_wal_to_a_disk_of_its_own(cluster):

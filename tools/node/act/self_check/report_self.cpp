@@ -106,8 +106,10 @@ std::vector<model::Trouble> troubles_of(const Context& context, const model::Nod
   if (is_survivor(context))
     troubles.push_back({.topic = model::kSurvivorTrouble, .what = context.self.name});
   auto kept = clone::workplace_of(context).kept_directories();
-  if (report.postmaster && !context.store.read(model::kUpgradeRecord).value_or(std::nullopt))
+  if (report.postmaster && !context.store.read(model::kUpgradeRecord).value_or(std::nullopt)) {
     kept.append_range(other_wal(context));
+    kept.append_range(other_tablespaces(context));
+  }
   if (report.postmaster && is_wal_elsewhere(context))
     troubles.push_back(
         {.topic = model::kWalPlaceTrouble, .what = context.cluster.postgresql.wal_directory});

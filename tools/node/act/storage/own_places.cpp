@@ -192,4 +192,21 @@ std::vector<std::string> other_wal(const Context& context) {
   return found;
 }
 
+std::vector<std::string> other_tablespaces(const Context& context) {
+  const auto& postgresql = context.cluster.postgresql;
+  std::vector<fs::path> own;
+  for (const auto& link : entries_in(fs::path(postgresql.data_directory) / "pg_tblspc"))
+    if (const fs::path location = target_of(link); !location.empty()) own.push_back(location);
+  const auto of_version = "PG_" + std::to_string(postgresql.version.major_number) + "_";
+  std::vector<std::string> found;
+  for (const auto& location : own) {
+    const fs::path home = above_our_folder(location);
+    for (const auto& place : {home, home / "pgmahout-a", home / "pgmahout-b"})
+      for (const auto& entry : entries_in(place))
+        if (!std::ranges::contains(own, place) && entry.filename().string().starts_with(of_version))
+          found.push_back(entry);
+  }
+  return found;
+}
+
 }  // namespace pgmahout::act

@@ -42,4 +42,7 @@ struct OwnPlaces {
 /// The directories on the WAL's disk that hold the WAL of other data than the node's present ones.
 [[nodiscard]] std::vector<std::string> other_wal(const Context& context);
 
+/// The same for the directories beside its tablespaces. They take the place of the next copy.
+[[nodiscard]] std::vector<std::string> other_tablespaces(const Context& context);
+
 }  // namespace pgmahout::act
