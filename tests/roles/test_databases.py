@@ -49,8 +49,8 @@ def takes(wanted: str, *paths: str) -> Row:
 
 TABLESPACES = (
     takes("+", "/nonexistent/fast"),
-    takes("on p1 /etc/ssl cannot be given to PostgreSQL: it is a top-level path, or", "/nonexistent/fast", "/etc/ssl"),
-    takes("on p1 /mnt cannot be given to PostgreSQL", "/mnt"),
+    takes("On p1 /etc/ssl cannot be given to PostgreSQL: it is a top-level path, or", "/nonexistent/fast", "/etc/ssl"),
+    takes("On p1 /mnt cannot be given to PostgreSQL", "/mnt"),
 )
 
 

@@ -44,7 +44,8 @@ TURNS = {
       show) echo LoadState=loaded; echo ActiveState=active ;;
       *) echo "$1" >>"$here/done"; [ "$1" = reload ] || exit 1 ;;
     esac""",
-    "journalctl": "echo 'FATAL:  could not map anonymous shared memory'",
+    "guard": 'echo "$1" >>"$here/done"; printf "it would not start again: could not map anonymous shared memory"; exit 1',
+    "journalctl": ":",
     "psql": f"echo '{WAITING}'",
 }
 
@@ -52,14 +53,15 @@ TURNS = {
 def restarts(wanted: str, done: str) -> Row:
     return Row("postgresql/pending", wanted, {
         "postgresql_cluster": {"postgresql": {"port": 5432, "superuser": "postgres"}}, "postgresql_manifest": [],
-        "postgresql_layout": {"postgresql_bin": "{{ here }}", "postgresql_socket": "/none", "postgresql_service": "db"},
+        "postgresql_layout": {"postgresql_bin": "{{ here }}", "postgresql_socket": "/none", "postgresql_service": "db",
+                              "libexec": "{{ here }}"},
         "postgresql_units": {"db": ACTIVE}, "postgresql_server": {"pending_restart": ["max_connections"]},
         "postgresql_primary": "p1", "__rendered_files_kept": KEPT}, programs=TURNS, done=done, hosts=("p1", "p2", "p3"))
 
 
 PUT_BACK = (
-    restarts("db.service on p2 does not take its new files: FATAL: could not map anonymous shared memory. No older ones are "
-             "kept, and it does not start with them either", "restart restart reload reload"),
+    restarts("p2 was to be restarted, and the run stops here: it would not start again: could not map anonymous shared memory",
+             "restart reload reload reload"),
     proxies("+", "fine\n", "unit fine"),
     proxies("proxy.service on p1 does not take its new files: ALERT] cannot bind socket. Its old ones are back, and it goes "
             "on. Correct", "new\n", "unit new old"),
