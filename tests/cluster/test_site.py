@@ -186,8 +186,6 @@ def site_after_a_failover(site: Site) -> None:
     site.verify()
 
 
-# Quite another inventory: five nodes, other names, network, ports, directories, passwords.
-
 AS_COMMITTED = kinds.Kind(lambda: Cluster("lab", ROOT / "inventories/lab"))
 
 

@@ -80,3 +80,14 @@ TEST_CASE("a user's files beside the WAL outlast its move and its removal") {
   for (const std::string name : names) CHECK_MESSAGE(exists(node.disk / name), name);
   CHECK_FALSE(exists(node.disk / kPlacedSegment));
 }
+
+TEST_CASE("an old tablespace is named only in a folder of ours") {
+  PlacedNode node;
+  node.cluster.postgresql.version = {15, 0, 0};
+  for (const char* place : {"disk", "disk/pgmahout-a", "disk/pgmahout-b"})
+    node.top.write(std::string(place) + "/PG_15_1/5/6", "rows");
+  std::filesystem::create_directory(node.data / "pg_tblspc");
+  std::filesystem::create_symlink(node.disk / "pgmahout-b", node.data / "pg_tblspc/7");
+  CHECK(act::other_tablespaces(node.context()) ==
+        std::vector<std::string>{node.disk / "pgmahout-a/PG_15_1"});
+}

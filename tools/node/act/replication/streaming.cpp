@@ -31,7 +31,7 @@ class ReplayReport {
 
   void poll() {
     const auto state = ask_server(context_, standby_, kPositionTimeout);
-    if (state) note_sender(*state);
+    note_sender(state.value_or(model::ServerState{}));
     if (state && std::exchange(received_, state->position().lsn) != state->position().lsn)
       context_.deadline.note_progress();
     const auto replayed = state ? state->replay.bytes : begin_of_replayed_file();

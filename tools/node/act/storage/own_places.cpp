@@ -201,7 +201,8 @@ std::vector<std::string> other_tablespaces(const Context& context) {
   std::vector<std::string> found;
   for (const auto& location : own) {
     const fs::path home = above_our_folder(location);
-    for (const auto& place : {home, home / "pgmahout-a", home / "pgmahout-b"})
+    // The files directly in it may be those of somebody else's server.
+    for (const auto& place : {home / "pgmahout-a", home / "pgmahout-b"})
       for (const auto& entry : entries_in(place))
         if (!std::ranges::contains(own, place) && entry.filename().string().starts_with(of_version))
           found.push_back(entry);
