@@ -82,6 +82,21 @@ def test_a_new_password_of_an_idle_pooled_client(alone):
     assert PASSWORD not in said and "another password" not in said and "SCRAM" not in said
 
 
+def test_a_client_of_an_address_that_has_left_is_gone(alone):
+    """The socket stays for minutes after the virtual IP has moved."""
+    alone.configure()
+    address, narrower = CLIENTS[1], {"client_networks": "10.0.0.0/26"}
+    with closing(alone.connect(address, 5000, "ann")):
+        assert address in objection(alone, narrower)
+        run("ip", "address", "del", f"{address}/32", "dev", "lo")
+        try:
+            alone.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'ann'")
+            assert address in run("ss", "-Htn", "state", "established").stdout
+            assert not objection(alone, narrower)
+        finally:
+            run("ip", "address", "add", f"{address}/32", "dev", "lo")
+
+
 def test_a_server_that_does_not_answer_may_have_clients(alone):
     alone.configure()
     with closing(alone.connect(CLIENT, 5432, "ann", **CLEAR)):

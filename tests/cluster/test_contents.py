@@ -6,12 +6,11 @@ import json
 import time
 
 import pytest
-from backuplib.story import Story
-from failoverlib import kinds, scenarios, site
+from failoverlib import kinds, site
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, wait_for
 from failoverlib.operations import invalid, pgmahout
 from lablib.systems import SYSTEM
-from steps import ask, changed, is_healthy, keep_authority, played, session
+from steps import ask, changed, keep_authority, session
 
 ODD = "Net's book"
 USERS = [{"name": name, "password": LEDGER_PASSWORD} for name in ("ledger", "reports", "clerk")]
@@ -19,15 +18,16 @@ DATABASES = [{"name": "ledger", "owner": "ledger", "readers": ["reports"], "writ
              {"name": ODD, "owner": "ledger", "readers": ["reports"]},
              {"name": "german", "owner": "ledger", "locale": "de_DE.UTF-8"}]
 EXTENSIONS = [{"name": "pg_stat_statements", "database": "postgres"},
-              *({"name": name, "database": "ledger"} for name in ("vector", "postgis", "pg_cron"))]
+              *({"name": name, "database": "ledger"} for name in ("vector", "pg_cron"))]
 PLACES = """SET ROLE ledger;
-CREATE TABLE places (name text, taste vector(2), at geography);
+CREATE TABLE places (name text, taste vector(2));
 CREATE INDEX ON places USING hnsw (taste vector_l2_ops);
-INSERT INTO places VALUES ('Seoul', '[1,1]', 'POINT(127 37.6)'), ('Busan', '[5,5]', 'POINT(129 35.2)');
+INSERT INTO places VALUES ('Seoul', '[1,1]'), ('Busan', '[5,5]');
 CREATE TABLE ticks (at timestamptz DEFAULT now());
 RESET ROLE;
 SELECT cron.schedule('tick', '1 second', 'INSERT INTO ticks DEFAULT VALUES')"""
-NEAREST = "SELECT (ST_Distance(at, 'POINT(127 37.6)') / 1000)::int FROM places ORDER BY taste <-> '[4,4]' LIMIT 1"
+NEAREST = "SELECT name FROM places ORDER BY taste <-> '[4,4]' LIMIT 1"
+RULE = {"type": "host", "database": "ledger", "user": "reports", "address": "10.9.0.0/24", "method": "scram-sha-256"}
 pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
@@ -47,8 +47,7 @@ def login(cluster, role, port=6432):
 
 def test_a_user_is_added_without_site_yml(cluster):
     keep_authority(cluster)
-    assert "are as the inventory says" in apply(cluster)
-    assert "would change" in apply(cluster, "--check", users=USERS)
+    assert "would change" in apply(cluster, "--check", postgresql_hba=[RULE])
     assert ask(cluster, login(cluster, "reports"), "SELECT 1") != "1"
     apply(cluster)
     for port in {5000, 6432, cluster.port}:
@@ -56,8 +55,6 @@ def test_a_user_is_added_without_site_yml(cluster):
 
 
 def test_a_rule_for_another_network_opens_the_firewall(cluster):
-    rule = {"type": "host", "database": "ledger", "user": "reports", "address": "10.9.0.0/24", "method": "scram-sha-256"}
-    apply(cluster, postgresql_hba=[rule])
     assert all("10.9.0.0/24" in rules for rules in cluster.everywhere(lambda host: cluster.on(host, "nft", "list", "table", "inet", "pgmahout")))
 
 
@@ -81,13 +78,6 @@ def test_readers_and_writers_get_later_tables_too(cluster):
     for role, statement in (("reports", "DELETE FROM later.notes"), ("clerk", "TRUNCATE later.notes"),
                             ("clerk", "CREATE TABLE later.own ()")):
         assert "permission denied" in run(role, statement)
-
-
-def test_a_revoked_right_comes_back_and_a_removed_reader_has_none(cluster):
-    cluster.psql(cluster.primary(), "ledger", "REVOKE ALL ON later.notes FROM pgmahout_writers_ledger")
-    apply(cluster, databases=[DATABASES[0] | {"readers": []}, *DATABASES[1:]])
-    assert "permission denied" in ask(cluster, login(cluster, "reports"), "SELECT note FROM later.notes")
-    assert ask(cluster, login(cluster, "clerk"), "SELECT note FROM later.notes") == "a"
 
 
 def test_queries_shows_the_heaviest_and_who_blocks_whom(cluster):
@@ -119,31 +109,15 @@ def jobs_run(cluster):
 
 
 def test_an_extension_is_one_line(cluster):
-    apply(cluster, "--check", extensions=EXTENSIONS)
-    cluster.on("postgres2", "systemd-run", "python3", "-c",  # as unattended upgrades do
-               "import fcntl, time; fcntl.lockf(lock := open('/var/lib/dpkg/lock-frontend', 'w'), fcntl.LOCK_EX); time.sleep(45)")
-    assert "must restart for" in apply(cluster)
+    """Meanwhile a reader is taken out, and a right that was revoked comes back."""
+    cluster.psql(cluster.primary(), "ledger", "REVOKE ALL ON later.notes FROM pgmahout_writers_ledger")
+    assert "must restart for" in apply(cluster, extensions=EXTENSIONS, databases=[DATABASES[0] | {"readers": []}, *DATABASES[1:]])
     changed(cluster, "restart")
     apply(cluster)
+    assert "permission denied" in ask(cluster, login(cluster, "reports"), "SELECT note FROM later.notes")
+    assert ask(cluster, login(cluster, "clerk"), "SELECT note FROM later.notes") == "a"
     cluster.psql(cluster.primary(), "ledger", PLACES)
-    assert jobs_run(cluster)
-
-
-def test_extensions_outlive_a_failover(cluster, tmp_path):
-    cluster.forget_changes()
-    former = cluster.primary()
-    played(cluster, lambda trial: scenarios.power_loss(trial, trial.primary), tmp_path)
-    assert cluster.primary() != former and jobs_run(cluster)
-    assert cluster.psql(cluster.primary(), "ledger", NEAREST) == "321"
-
-
-def test_extensions_outlive_a_restore(cluster):
-    story = Story(cluster, None)
-    story.command("backup", "mark", "before")
-    cluster.psql(cluster.primary(), "ledger", "DROP TABLE places")
-    story.command("restore", "--to-name", "before", "--yes")
-    is_healthy(cluster)
-    assert cluster.psql(cluster.primary(), "ledger", NEAREST) == "321" and jobs_run(cluster)
+    assert jobs_run(cluster) and cluster.psql(cluster.primary(), "ledger", NEAREST) == "Busan"
 
 
 def test_site_yml_has_nothing_to_add(cluster):

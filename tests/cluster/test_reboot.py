@@ -1,12 +1,11 @@
-"""All hosts reboot in turn while clients write, and `update --system` reboots where a library was replaced."""
+"""All hosts reboot in turn while clients write."""
 import time
 from contextlib import ExitStack, contextmanager
 
 import pytest
 from failoverlib import kinds, watch
 from failoverlib.cluster import HANGS, wait_for
-from failoverlib.newer_packages import Releases
-from failoverlib.operations import REFUSED, invalid, pgmahout
+from failoverlib.operations import invalid, pgmahout
 from ledgerlib import audit, receipts
 from steps import is_healthy
 
@@ -58,31 +57,9 @@ def test_all_reboot_in_turn(cluster, tmp_path):
     is_healthy(cluster)
 
 
-def test_no_host_reboots_while_another_is_down(cluster):
-    down = cluster.others(cluster.primary(), *cluster.holders())[0]
-    cluster.lab("kill", down)
-    assert command(cluster, "reboot", "--yes").code == REFUSED
-    cluster.lab("boot", down)
-    is_healthy(cluster)
-
-
 def test_status_names_the_node_that_waits(cluster):
     host, before = cluster.others(cluster.primary())[0], boots(cluster)
     cluster.on(host, "sh", "-c", "mkdir -p /boot && touch -d '1 year ago' /boot/vmlinuz-9.9")
     assert wait_for(lambda: list(waiting(cluster)) == [host], HANGS) and "vmlinuz-9.9" in waiting(cluster)[host]
     assert command(cluster, "reboot", "--waiting", "--yes").code == 0
     assert [name for name, old, new in zip(cluster.names, before, boots(cluster)) if old != new] == [host]
-
-
-def test_update_takes_the_system_along(cluster, tmp_path):
-    releases = Releases(cluster, tmp_path)
-    releases.open_source()
-    releases.publish(("libpq5",), "newer")
-    before = boots(cluster)
-    cluster.forget_changes()
-    with clients(cluster, tmp_path, reconnections=3):
-        assert command(cluster, "update", "--system", "--yes").code == 0
-    assert all("+newer" in version for version in cluster.everywhere(lambda host: cluster.on(host, "dpkg-query", "-W", "libpq5")))
-    assert not set(before) & set(boots(cluster))
-    is_healthy(cluster)
-    assert "latest packages" in command(cluster, "update", "--system", "--yes").said

@@ -3,18 +3,11 @@
 Whatever a scenario leaves unwell is put back from a snapshot. Seconds are printed and judge nothing.
 """
 
-import json
-from dataclasses import asdict
-
 from backuplib import restoring
 from backuplib.story import story_of
 from failoverlib import kinds, lab, site, trial
-from failoverlib.cases import CONVERSION, EACH_COMMIT, EACH_RELEASE, OF_THE_REFERENCE, Case
-from failoverlib.cluster import ROOT, STACK
+from failoverlib.cases import EACH_COMMIT, EACH_RELEASE, OF_THE_REFERENCE, Case
 from harness import stories
-
-# tests/lab/fault_matrix reads it.
-RESULTS = ROOT / f"build/test-logs/faults-{STACK}.jsonl"
 
 
 def dropped_table_comes_back(cluster):
@@ -32,7 +25,7 @@ def judged(case, outcome):
 def play(cluster, case, directory, hold=None):
     # Nothing repairs what a test of the tests breaks.
     patience = trial.Patience(heal=5 if case.must_say else trial.Patience.heal, hold=hold)
-    cluster.other_port = case.port
+    cluster.is_lightly_used = False
     trial.settle(cluster, case.leader)
     cluster.forget_changes()
     outcome = trial.play(cluster, case.name, case.scenario, directory / case.name, patience, case.routes)
@@ -40,32 +33,21 @@ def play(cluster, case, directory, hold=None):
     for text, count in outcome.errors.most_common():
         print(f"      {count} x {text}")
     print(f"      {trial.told(outcome.figures)}", flush=True)
-    if not case.must_say:
-        RESULTS.parent.mkdir(exist_ok=True)
-        with RESULTS.open("a", encoding="utf-8") as results:
-            print(json.dumps({"row": case.row, "name": case.name, "hosts": len(cluster.nodes), "wrong": wrong,
-                              **asdict(outcome.figures)}), file=results)
     assert not wrong, "; ".join(wrong)
     return outcome
 
 
 def attempt(cluster, case, directory, hold):
     """It begins with a healthy cluster, whatever the case before has left."""
-    cluster.configure()
-    if case.fresh or cluster.hurt:
+    if cluster.hurt:
         lab.put_back(cluster)
     cluster.hurt = True
-    if case.settings:
-        cluster.configure(case.settings)
-        lab.play_site(cluster, "-e", "pgmahout_restart_primary=true")
-    outcome = play(cluster, case, directory, hold)
-    cluster.hurt = bool(case.settings) or outcome.figures.healed is None
+    cluster.hurt = play(cluster, case, directory, hold).figures.healed is None
 
 
 @stories(commit=(kinds.INITIAL, (*site.CHECKS, dropped_table_comes_back, *EACH_COMMIT)),
-         release=(kinds.INITIAL, (site.second_run_changes_nothing, *EACH_RELEASE)),
-         reference=(kinds.OLDER, OF_THE_REFERENCE),
-         conversion=(kinds.OLDER, CONVERSION))
+         release=(kinds.INITIAL, EACH_RELEASE),
+         reference=(kinds.OLDER, OF_THE_REFERENCE))
 def test_scenario(cluster, step, tmp_path, pytestconfig):
     if isinstance(step, Case):
         attempt(cluster, step, tmp_path, pytestconfig.getoption("--hold"))

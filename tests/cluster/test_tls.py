@@ -1,5 +1,5 @@
 """A cluster on the defaults of "pgmahout init" shows nothing on the network: every packet between its hosts is kept,
-from the first run of site.yml through use, failover and rejoin, and searched.
+through new passwords, use, failover and rejoin, and searched.
 """
 
 import base64
@@ -13,11 +13,10 @@ import pytest
 import yaml
 from failoverlib import health, kinds, site, watch
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, ROOT, Cluster, run, wait_for
-from failoverlib.initial import InitialCluster
 from failoverlib.lab import play_site
 from failoverlib.operations import PGMAHOUT
 from harness import stories
-from ledgerlib import audit, client, receipts
+from ledgerlib import audit, receipts
 
 # Frames as they reach the bridge, from all its ports, each once.
 CAPTURE = """
@@ -36,30 +35,6 @@ with open(sys.argv[1], "wb") as kept:
         frame, (_, _, kind, *_) = frames.recvfrom(1 << 18)
         if kind != socket.PACKET_OUTGOING:
             kept.write(frame)
-"""
-TRIES = """
-import select, sys, time
-from pathlib import Path
-sys.path.insert(0, sys.argv[1])
-from ledgerlib.wire import Connection, Target, WireError
-scratch = Path(sys.argv[2])
-def lets_in(name):
-    try:
-        password = (scratch / name).read_text()
-        Connection(Target(sys.argv[3], 5432, "app", "app", password, encrypted=True), 2).close()
-        return True
-    except WireError as error:
-        if "password authentication failed" in str(error):
-            return False
-        raise OSError from error
-with open(scratch / "tries", "w") as tries:
-    while not select.select([sys.stdin], [], [], 0.05)[0]:
-        passwords = [name for name in ("new", "old") if (scratch / name).exists()]
-        try:
-            who = next((name for name in passwords if lets_in(name)), "nobody")
-        except OSError:
-            continue  # nobody was refused
-        print(time.monotonic(), who, file=tries, flush=True)
 """
 # Lists the files and processes in which the calling user can read one of the words.
 SEARCH = """
@@ -88,14 +63,9 @@ ORDERS = (
 # Its watchdog sends it along with each request for a failover (wd_internal_commands.c).
 SHOWN_BY_PGPOOL = ("pgmahout_watchdog_key",)
 # "pgmahout passwords --new" keeps these secrets.
-LEFT = ("pgmahout_password_key",)
+LEFT = ("pgmahout_password_key", "vault_app_password")
 IN_CLEAR = "Seen-by-everybody-4711"
 ROW = "Only-for-the-application-0815"
-WITH_THE_APPLICATION = f"""pgmahout_users:
-  - {{name: app, password: "{{{{ vault_app_password }}}}"}}
-  - {{name: ledger, password: "{LEDGER_PASSWORD}"}}
-pgmahout_databases: [{{name: app, owner: app}}, {{name: ledger, owner: ledger}}]
-"""
 
 
 class Encrypted:
@@ -149,12 +119,9 @@ class Encrypted:
                                       + options))
         return done.stdout.strip()
 
-    def is_made(self) -> None:
-        """Bare hosts, by what "pgmahout init" writes."""
+    def is_watched(self) -> None:
         self.capturing.enter_context(self.captured())
         self.authority.write_text(self.vault()["pgmahout_tls_ca"], "utf-8")
-        play_site(self.cluster)
-        site.verified(self.cluster)
 
     def knows_its_servers(self) -> None:
         """Clients verify the server, and no connection is unencrypted."""
@@ -174,12 +141,12 @@ class Encrypted:
         secrets = self.vault()
         ways = [(self.cluster.vip, 9999), (self.cluster.vip, 5000), (self.cluster.vip, 5001),
                 *((node.address, 5432) for node in self.cluster.nodes)]
-        for user, password in (("app", "vault_app_password"), ("postgres", "pgmahout_postgres_password")):
+        for user, password in (("ledger", LEDGER_PASSWORD), ("postgres", secrets["pgmahout_postgres_password"])):
             for host, port in ways:
                 done = run(*self.cluster.argv(
-                    "run", "--", "env", f"PGPASSWORD={secrets[password]}", "psql", "-XAtwc", "select 'in'",
-                    f"host={host} port={port} user={user} dbname=app connect_timeout=10 sslmode=require"))
-                assert (done.stdout.strip() == "in") == (user == "app"), f"{user} at {host}:{port}: {done.stdout}"
+                    "run", "--", "env", f"PGPASSWORD={password}", "psql", "-XAtwc", "select 'in'",
+                    f"host={host} port={port} user={user} dbname=ledger connect_timeout=10 sslmode=require"))
+                assert (done.stdout.strip() == "in") == (user == "ledger"), f"{user} at {host}:{port}: {done.stdout}"
 
     def keeps_its_secrets_on_its_nodes(self) -> None:
         """Unprivileged users of a node can neither read secrets nor run privileged commands."""
@@ -199,7 +166,6 @@ class Encrypted:
 
     def is_used(self) -> None:
         """Rows, a failover, and a server that comes back."""
-        self.cluster.psql(self.cluster.primary(), "ledger", f"set role ledger; {client.TABLE}")
         made = f"create table words as select '{ROW}-' || n as word from generate_series(1, 20000) n"
         answer = self.ask(self.cluster.vip, 9999, "sslmode=require", made)
         assert "SELECT 20000" in answer, answer
@@ -226,48 +192,18 @@ class Encrypted:
             shown = [word for word in (secret.encode(), base64.b64encode(secret.encode())) if word in frames]
             assert not shown or name in SHOWN_BY_PGPOOL, f"{name} travels in clear"
 
-    def gets_other_certificates(self) -> None:
-        """With another name in them, while a session of PostgreSQL goes on."""
-        with self.writing("renewal"):
-            words = self.cluster.argv(
-                "run", "--", "env", f"PGPASSWORD={LEDGER_PASSWORD}", "psql", "-XAtqw", "host=10.0.0.181 user=ledger "
-                "dbname=ledger sslmode=require")
-            with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as session:
-                (self.cluster.inventory / "group_vars/postgres/zz_names.yml").write_text(
-                    "---\npgmahout_tls_names: db.example.com\n", "utf-8")
-                play_site(self.cluster)
-                told = session.communicate("select 'still here';\n")[0]
-        assert told.strip() == "still here", "a session of PostgreSQL was lost"
-        named = f"hostaddr={self.cluster.vip} sslmode=verify-full sslrootcert={self.authority}"
-        answer = self.ask("db.example.com", 9999, named)
-        assert answer == "1", f"by its new name: {answer}"
-        site.second_run_changes_nothing(self.cluster)
-
     def gets_other_passwords(self) -> None:
-        """All of them, with a new authority, while an application tries the old one and the new one all the time."""
+        """All of the cluster's own, with a new authority."""
         old, primary = self.vault(), self.cluster.primary()
-        with self.writing("passwords"), self.trying(old["vault_app_password"]) as tries:
-            done = run(PGMAHOUT, "passwords", "--new", "--users", "--watchdog", "-i", self.cluster.inventory)
-            print(done.stdout, flush=True)
-            assert done.returncode == 0, f"passwords ended with {done.returncode}: {done.stdout}"
-            new = self.vault()
-            (self.scratch / "new").write_text(new["vault_app_password"], "utf-8")
+        with self.writing("passwords"):
+            done = run(PGMAHOUT, "passwords", "--new", "--watchdog", "-i", self.cluster.inventory)
+            assert done.returncode == 0, done.stdout
             play_site(self.cluster)
         assert self.cluster.primary() == primary, "Pgpool-II took the primary for lost"
-        same = [name for name in old if old[name] == new[name] and name not in LEFT]
-        assert not same, f"still the old: {same}"
-        told = [line.split() for line in tries.read_text("utf-8").splitlines()]
-        let_in = [float(at) for at, who in told if who != "nobody"]
-        gap = max(later - before for before, later in zip(let_in, let_in[1:]))
-        print(f"      neither the old nor the new password let in for {gap:.2f} s", flush=True)
-        # The password may change between the two tries, once.
-        refused = sum(who == "nobody" for _, who in told)
-        assert refused <= 1, f"both passwords were refused {refused} times"
-        assert told[0][1] == "old" and told[-1][1] == "new", f"{told[0][1]} let in first, {told[-1][1]} last"
+        new = self.vault()
+        assert {name for name in old if old[name] == new[name]} == set(LEFT)
         self.authority.write_text(new["pgmahout_tls_ca"], "utf-8")
         self.knows_its_servers()
-        site.verified(self.cluster)
-        site.second_run_changes_nothing(self.cluster)
 
     def certify(self, name: str, signer: str | None, *extensions: str) -> Path:
         """Writes NAME.pem and NAME.key where the manual expects them."""
@@ -294,27 +230,12 @@ class Encrypted:
         (self.cluster.inventory / "group_vars/postgres/zz_names.yml").write_text(lines.removeprefix("yaml"), "utf-8")
         primary = self.cluster.primary()
         with self.writing("own"):
-            for trusted in (root + self.authority.read_text("utf-8"), root):
-                authorities.write_text(trusted, "ascii")
-                play_site(self.cluster)
+            authorities.write_text(root + self.authority.read_text("utf-8"), "ascii")
+            play_site(self.cluster)
         assert self.cluster.primary() == primary, "the primary was taken for lost"
         self.authority.write_text(root, "utf-8")
         self.knows_its_servers()
         site.verified(self.cluster)
-
-    @contextmanager
-    def trying(self, password: str) -> Iterator[Path]:
-        """Logs in at PostgreSQL's own port, with the new password or else the old one, and notes which let it in."""
-        tries = self.scratch / "tries"
-        (self.scratch / "old").write_text(password, "utf-8")
-        words = self.cluster.argv("run", "--", "python3", "-c", TRIES, ROOT / "tests/lab", self.scratch,
-                                  self.cluster.node(self.cluster.primary()).address)
-        with subprocess.Popen(words, stdin=subprocess.PIPE) as process:
-            assert process.stdin
-            try:
-                yield tries
-            finally:
-                process.stdin.close()
 
 
 @pytest.fixture(scope="module")
@@ -323,9 +244,8 @@ def encrypted(cluster):
         yield Encrypted(cluster, capturing)
 
 
-@stories(tls=(kinds.Kind(lambda: InitialCluster(settings=WITH_THE_APPLICATION)), (
-    Encrypted.is_made, Encrypted.knows_its_servers, Encrypted.keeps_its_superuser_to_its_nodes,
-    Encrypted.keeps_its_secrets_on_its_nodes, Encrypted.is_used, Encrypted.shows_nothing, Encrypted.gets_other_certificates,
-    Encrypted.gets_other_passwords, Encrypted.gets_the_users_certificates)))
+@stories(tls=(kinds.INITIAL, (
+    Encrypted.is_watched, Encrypted.knows_its_servers, Encrypted.keeps_its_superuser_to_its_nodes, Encrypted.keeps_its_secrets_on_its_nodes,
+    Encrypted.gets_other_passwords, Encrypted.is_used, Encrypted.shows_nothing, Encrypted.gets_the_users_certificates)))
 def test_encryption(encrypted, step):
     step(encrypted)

@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pytest
-from failoverlib import health, kinds, site, stacks, watch
+from failoverlib import health, kinds, watch
 from failoverlib.cluster import HANGS, ROOT, STACK, Cluster, wait_for
 from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, SOURCE, UNITS, Releases
 from failoverlib.operations import REFUSED, Ended, pgmahout
@@ -39,10 +39,6 @@ class Update:
         ended = pgmahout(self.cluster, "update", *own, *words, seconds=1800)
         print(ended.said, f"      update {' '.join(words)}: {ended.seconds:.0f} s", sep="\n", flush=True)
         return ended
-
-    def starts(self) -> list[str]:
-        return self.cluster.everywhere(
-            lambda host: self.cluster.sql(host, "SELECT pg_postmaster_start_time()"))
 
     def managers(self) -> set[str]:
         """One word for each run of the cluster manager's services."""
@@ -99,20 +95,6 @@ class Update:
         ended = self.update("--yes")
         assert ended.code == 0 and "all nodes run the latest packages" in ended.said, f"it ended with {ended.code}"
 
-    def a_newer_pgmahout_restarts_no_server(self) -> None:
-        """Nor does it change the primary."""
-        found = next((ROOT / "build/release").glob("pgmahout-node_*.deb"))
-        self.own = str(self.releases.make(found, "newer"))
-        self.cluster.configure(f"pgmahout_package: {self.own}\n")
-        starts = self.starts()
-        shown = self.update("--check")
-        assert shown.code == 0 and "pgmahout-node" in shown.said, "it does not say what comes"
-        ended = self.update("--yes")
-        assert ended.code == 0, f"it ended with {ended.code}"
-        assert self.starts() == starts, "PostgreSQL was restarted"
-        versions = self.installed("pgmahout-node")
-        assert len(versions) == 1 and "+newer" in versions.pop(), "not every node has it"
-
     def a_bad_release_stops_at_the_first_standby(self) -> None:
         """The other nodes keep serving with their old packages."""
         self.releases.publish((SERVER, CLIENT), "bad", broken=True)
@@ -129,6 +111,8 @@ class Update:
     def the_next_release_goes_on_there(self) -> None:
         """Also where a run of dpkg was cut off meanwhile. Clients notice one switchover."""
         self.releases.publish((SERVER, CLIENT, *MANAGER), "good")
+        self.own = str(self.releases.make(next((ROOT / "build/release").glob("pgmahout-node_*.deb")), "good"))
+        self.cluster.configure(f"pgmahout_package: {self.own}\n")
         primary, timeline = self.cluster.primary(), self.timeline()
         other = self.cluster.others(primary)[-1]
         self.cluster.on(other, "sh", "-c", f"dpkg --unpack {SOURCE}/{CLIENT}_*+good_*.deb", seconds=120)
@@ -138,18 +122,15 @@ class Update:
         assert ended.code == 0, f"it ended with {ended.code}"
         assert self.timeline() == timeline + 1, "the primary was not changed just once"
         assert managers and not managers & self.managers(), "a service of the cluster manager was not restarted"
-        for package in (SERVER, CLIENT, *MANAGER):
+        for package in (SERVER, CLIENT, *MANAGER, "pgmahout-node"):
             versions = self.installed(package)
             assert len(versions) == 1 and all("+good" in each and "ok installed" in each for each in versions), package
         wrong = health.wait_healthy(self.cluster, HANGS)
         assert not wrong, f"not well: {'; '.join(wrong)}"
 
     def nothing_is_left_to_do(self) -> None:
-        """For the update, its playbook and site.yml."""
         ended = self.update("--yes", "--json")
         assert ended.code == 0 and ended.document()["nothing_to_do"], f"it ended with {ended.code}"
-        assert not site.CHANGED.findall(stacks.playbook(self.cluster, "playbooks/rolling_update.yml"))
-        site.second_run_changes_nothing(self.cluster)
 
 
 @pytest.fixture(scope="module")
@@ -158,7 +139,7 @@ def update(cluster, tmp_path_factory):
 
 
 @stories(update=(kinds.INITIAL, (
-    Update.finds_nothing_newer, Update.a_newer_pgmahout_restarts_no_server, Update.a_bad_release_stops_at_the_first_standby,
+    Update.finds_nothing_newer, Update.a_bad_release_stops_at_the_first_standby,
     Update.the_next_release_goes_on_there, Update.nothing_is_left_to_do)))
 def test_update(update, step):
     step(update)

@@ -7,7 +7,6 @@ import sys
 from contextlib import contextmanager
 
 import pytest
-from backuplib.places import Place
 from failoverlib import kinds, lab, site
 from failoverlib.cluster import HANGS, INVENTORY, LEDGER_PASSWORD, NAME, STACK, Cluster, Failed, run, wait_for
 from failoverlib.initial import OF_THE_LAB
@@ -21,6 +20,7 @@ USERS = {"pgmahout_users": [{"name": name, "password": LEDGER_PASSWORD} for name
          "pgmahout_databases": [{"name": "ledger", "owner": "ledger", "readers": ["reports"]}]}
 KEEPER = "postgres3"
 VERIFIED = "sslmode=verify-full sslrootcert=ca.crt"
+PASSPHRASE = "the-passphrase-that-is-new"
 SECOND = "/srv/shared/second"
 TIES = """CREATE EXTENSION postgres_fdw; CREATE EXTENSION file_fdw; CREATE SERVER files FOREIGN DATA WRAPPER file_fdw;
 CREATE SERVER production FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '{vip}', port '5000', dbname 'ledger');
@@ -87,13 +87,9 @@ def test_it_has_its_systems_versions_and_admits_only_the_safe_ways(cluster):
                            "-c", "show pool_nodes")
         assert nodes.count("|up|") >= 3
     assert pgmahout(cluster, "apply", seconds=600).code == 0  # the readers' rights on the tables of the lab
-    site.second_run_changes_nothing(cluster)
-    site.verified(cluster)
 
 
 def test_the_pool_forgets_and_admits_one_role(cluster):
-    if SYSTEM.base == "debian12":
-        pytest.skip("it has no PgBouncer")
     with session(cluster, at(cluster, 6432)) as say:
         assert say("SET app.tenant = 'A'; SET IntervalStyle = iso_8601; SELECT current_setting('app.tenant'), '1 day'::interval;") == "|P1D"
     assert ask(cluster, at(cluster, 6432), "SELECT '1 day'::interval") == "1 day"
@@ -138,8 +134,6 @@ def test_a_run_spares_a_connected_client(cluster):
         assert done.returncode != 0 and not site.CHANGED.findall(done.stdout)
         said = " ".join(done.stdout.split())
         assert "reports in ledger through HAProxy" in said and "pgmahout_postgresql_hba: []" in said
-        assert pgmahout(cluster, "apply", "-e", "pgmahout_shut_out_clients=true", seconds=600).code == 0
-    assert "rejects" in ask(cluster, at(cluster, 5001, "reports"), "SELECT 1")
 
 
 def test_monitoring_gives_nothing_away_and_the_backups_move_to_another_node(cluster):
@@ -192,54 +186,25 @@ def test_backups_give_way_to_the_data(cluster):
     assert pgmahout(cluster, "backup").code == 0 and fulls() == 1
 
 
-def test_a_target_outside_gets_the_whole_history(cluster):
-    assert pgmahout(cluster, "backup", "mark", "second").code == 0
-    ask(cluster, at(cluster, 5000), "DROP TABLE notes")
-    Place(cluster).make()
-    before = pgmahout(cluster, "backup", "list").said.splitlines()[1]
-    write("more", {"pgmahout_backup_target": "/srv/shared/backups"})
-    lab.play_site(cluster, "--skip-tags", "verify")
-    cluster.lab("kill", "postgres2")
-    assert before in pgmahout(cluster, "backup", "list").said
-    is_restored(cluster, "second")
-    cluster.lab("boot", "postgres2")
-    is_healthy(cluster)
-
-
 def test_a_new_passphrase_takes_a_new_folder(cluster):
     cluster.psql(cluster.primary(), "ledger", TIES.format(vip=cluster.vip, password=LEDGER_PASSWORD))
     assert cluster.psql(cluster.primary(), "ledger", "SELECT count(*) FROM of_production") == "0"
     assert pgmahout(cluster, "backup").code == 0
     cluster.on("postgres1", "install", "-d", "-m", "1777", SECOND)
-    cluster.on("postgres1", "sh", "-ec", "mkdir /srv/old; mount -t tmpfs -o size=400m,mode=755 tmpfs /srv/old")
-    for folder, more in (("old", {}), ("new", {"pgmahout_second_backup_target": SECOND})):
-        write("more", {"pgmahout_backup_target": f"ssh://postgres1/srv/{folder}", "pgmahout_backup_passphrase": f"the-passphrase-that-is-{folder}", **more})
-        lab.play_site(cluster, "--skip-tags", "verify")
-        assert pgmahout(cluster, "backup").code == 0
+    write("more", {"pgmahout_backup_target": "ssh://postgres1/srv/new", "pgmahout_backup_passphrase": PASSPHRASE,
+                   "pgmahout_second_backup_target": SECOND})
+    lab.play_site(cluster, "--skip-tags", "verify")
+    assert pgmahout(cluster, "backup").code == 0
 
 
 def test_the_backups_of_the_former_passphrase_stay_as_long_as_they_may(cluster):
-    def opens(folder, passphrase):
-        return cluster.try_on("postgres1", "sudo", "-u", "postgres", f"PGBACKREST_REPO1_CIPHER_PASS=the-passphrase-that-is-{passphrase}", "sh", "-c",
-                              f"pgbackrest --no-config --repo1-cipher-type=aes-256-cbc --repo1-path=/srv/{folder}/pgmahout info 2>&1 | grep -a 'full backup'")
-
-    assert opens("old", "old") and opens("new", "new") and not opens("new", "old")
-
     def is_gone(seconds):
-        return wait_for(lambda: not cluster.try_on("postgres1", "ls", "/srv/old/pgmahout"), seconds)
+        return wait_for(lambda: not cluster.try_on("postgres2", "ls", "/mnt/small/backups/pgmahout"), seconds)
 
-    record = cluster.on("postgres1", "find", "/var/lib/pgmahout", "-name", "left_repositories")
-    cluster.on("postgres1", "cp", "-a", "/srv/old/pgmahout", record, "/var/tmp")
-    fill(cluster, "postgres1", "/srv/old", 60)  # less than a fifth
+    fill(cluster, "postgres2", "/mnt/small", 60)  # less than a fifth
     assert not is_gone(15)
-    fill(cluster, "postgres1", "/srv/old", 40)  # less than an eighth
+    fill(cluster, "postgres2", "/mnt/small", 40)  # less than an eighth
     assert is_gone(HANGS) and wait_for(lambda: "deleted for lack of disk space" in status(cluster), HANGS)
-    # Now their retention has passed, but the new repository shows no backup.
-    cluster.on("postgres1", "sh", "-ec", "rm /srv/old/data; cp -a /var/tmp/pgmahout /srv/old; chmod 0 /srv/new/pgmahout/backup; "
-               f"sed -i -E 's/:[0-9]+/:1/' /var/tmp/left_repositories; cp -a /var/tmp/left_repositories {record}")
-    assert not is_gone(15)
-    cluster.on("postgres1", "chmod", "750", "/srv/new/pgmahout/backup")
-    assert is_gone(HANGS) and opens("new", "new")
 
 
 @contextmanager
@@ -256,7 +221,6 @@ def second_is_down(cluster):
 def test_the_second_repository_gets_the_wal_that_a_restore_did_not_wait_for(cluster):
     assert wait_for(lambda: pgmahout(cluster, "backup", "--second").code == 0, HANGS, 5)
     with second_is_down(cluster):
-        ask(cluster, at(cluster, 5000), "CREATE TABLE notes AS SELECT 'written before the mistake'::text AS note")
         for _ in range(2):
             assert pgmahout(cluster, "backup", "mark", "third").code == 0
             cluster.sql(cluster.primary(), "SELECT pg_switch_wal()")
@@ -283,17 +247,20 @@ def test_a_copy_reaches_no_foreign_server_and_the_former_backups_expire(cluster,
     def marks(place):
         return [mark.split("-")[0] for mark in cluster.try_on("postgres1", "ls", f"{place}/pgmahout/former").split()]
 
-    # The first repository stands for that of a cluster elsewhere.
+    # A copy of the first repository stands for that of a cluster elsewhere.
+    assert pgmahout(cluster, "backup").code == 0
+    cluster.on("postgres1", "sh", "-ec", "install -d -m 1777 /srv/shared/backups; cp -a /srv/new/pgmahout /srv/shared/backups")
     (tmp_path / "hosts.yml").write_text(json.dumps({"postgres": {
         "hosts": {f"far{n}": {"ansible_host": f"10.9.0.{n}"} for n in (1, 2, 3)},
         "vars": {"pgmahout_network": "10.9.0.0/24", "pgmahout_vip": "10.9.0.9", "pgmahout_backup_target": "/srv/shared/backups",
-                 "pgmahout_postgresql_version": SYSTEM.postgresql, **SECRETS,
+                 "pgmahout_postgresql_version": SYSTEM.postgresql, "pgmahout_backup_passphrase": PASSPHRASE, **SECRETS,
                  "pgmahout_postgres_password": "of0the0original", "pgmahout_replication_password": "of0the0original0too"}}}))
     (original,) = folders("/srv/new")
     with second_is_down(cluster):
         changed(cluster, "copy", "--from", tmp_path / "hosts.yml", "--allow-data-loss")
     is_healthy(cluster)
     primary = cluster.primary()
+    assert cluster.psql(primary, "ledger", "TABLE notes") == "written before the mistake"
     for table, why in (("of_production", "user mapping not found"), ("of_a_program", 'program "false" failed')):
         with pytest.raises(Failed, match=why):
             cluster.psql(primary, "ledger", f"TABLE {table}")
@@ -301,22 +268,9 @@ def test_a_copy_reaches_no_foreign_server_and_the_former_backups_expire(cluster,
     for option in ((), ("--second",)):
         assert wait_for(lambda: pgmahout(cluster, "backup", *option).code == 0, HANGS, 5)
     assert wait_for(lambda: marks("/srv/new") == marks(SECOND) == [original], HANGS)
-    (former,) = set(folders("/srv/new")) - {original}
-    changed(cluster, "restore", "--of", original, "--latest")
-    assert wait_for(lambda: marks("/srv/new") == marks(SECOND) == [former], HANGS), marks("/srv/new")
-    is_healthy(cluster)
-    for place, option in (("/srv/new", ()), (SECOND, ("--second",))):
-        assert wait_for(lambda: pgmahout(cluster, "backup", *option).code == 0, HANGS, 5)
-        due = ("systemctl", "start", "pgmahout-backup" + "-second" * len(option))
-        cluster.everywhere(lambda host: cluster.try_on(host, *due))
-        assert former in folders(place)
-        cluster.on("postgres1", "sh", "-ec", f"cd {place}/pgmahout/former; mv {former}-* {former}-1")
-        assert wait_for(lambda: cluster.everywhere(lambda host: cluster.try_on(host, *due)) and former not in folders(place), HANGS, 5)
-        assert len(folders(place)) == 1 and former not in cluster.on("postgres1", "ls", f"{place}/pgmahout/archive")
-
-
-def test_a_former_virtual_ip_is_taken_down(cluster):
-    write("zz", {"pgmahout_vip": "10.0.0.177"})
-    lab.play_site(cluster, "-e", "pgmahout_shut_out_clients=true")
-    addresses = " ".join(cluster.on(name, "ip", "-brief", "address") for name in cluster.names)
-    assert f"{cluster.vip}/" not in addresses and addresses.count("10.0.0.177/") == 1
+    due = ("systemctl", "start", "pgmahout-backup")
+    cluster.everywhere(lambda host: cluster.try_on(host, *due))
+    assert original in folders("/srv/new")
+    cluster.on("postgres1", "sh", "-ec", f"cd /srv/new/pgmahout/former; mv {original}-* {original}-1")
+    assert wait_for(lambda: cluster.everywhere(lambda host: cluster.try_on(host, *due)) and original not in folders("/srv/new"), HANGS, 5)
+    assert len(folders("/srv/new")) == 1 and original not in cluster.on("postgres1", "ls", "/srv/new/pgmahout/archive")

@@ -9,7 +9,7 @@ COLUMNS = {"nodes": "nodes", "source": "packages", "postgresql": "PostgreSQL", "
 
 def platforms():
     rings = tomllib.loads(SUITES.read_text("utf-8")).values()
-    return sorted((row["platform"] for ring in rings for row in ring.values() if "platform" in row), key=lambda each: each["nodes"])
+    return sorted((each for ring in rings for row in ring.values() for each in row.get("platforms", ())), key=lambda each: each["nodes"])
 
 
 def table():

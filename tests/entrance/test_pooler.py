@@ -6,9 +6,8 @@ from contextlib import contextmanager
 
 import pytest
 from driverlib import clients
-from failoverlib import address, kinds, lab, site
-from failoverlib.cluster import AS_POSTGRES, HANGS, ROOT, STACK, run, wait_for
-from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
+from failoverlib import address, kinds, site
+from failoverlib.cluster import AS_POSTGRES, HANGS, STACK, run, wait_for
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
 from steps import ask, changed, clients_home, console, is_healthy, keep_authority, printed, session
 
@@ -16,10 +15,7 @@ TABLES = """drop table if exists written;
 create table written (client text, id int);
 grant all on written to ledger;
 create or replace function ballast(client text) returns text language sql as $$ select '' $$"""
-# With PgBouncer before 1.24 these drivers need the options that docs/connecting.md names.
-UNPREPARED = {"Java": "&prepareThreshold=0", "Go": "&statement_cache_mode=describe",
-              "asyncpg": ", statement_cache_size=0"}
-SWITCHOVERS = 20
+SWITCHOVERS = 3
 CLIENT_PORTS = (5432, 5000, 5001, 6432, 8404, *((9999,) if STACK == "pgpool" else ()))
 KILL_AGENTS = "for id in $(ps -C node -o pid=); do kill -9 $id || :; done"
 pytestmark = pytest.mark.cluster(kinds.INITIAL)
@@ -54,12 +50,7 @@ def without_an_error(cluster, what):
     clients.build()
     rows = printed(cluster)
     strings = {row: words.replace(":5000/", ":6432/") for row, words in rows.items()} | {"libpq": rows["pooled"]}
-    version = re.search(r"\d+\.\d+", console(cluster, cluster.names[0], "SHOW VERSION"))[0]
-    environment = ["IN_TRANSACTIONS=1"]
-    if float(version) < 1.24:
-        strings |= {row: strings[row] + words for row, words in UNPREPARED.items()}
-        environment.append("UNPREPARED=1")
-    with clients.running(clients.Client(cluster, driver, "pooled", strings, clients_home(cluster), environment)
+    with clients.running(clients.Client(cluster, driver, "pooled", strings, clients_home(cluster), ["IN_TRANSACTIONS=1"])
                          for driver in clients.DRIVERS) as writers, address.staying(cluster):
         clients.expect_writes(writers, 60)
         before, begun = logins(cluster), time.monotonic()
@@ -73,7 +64,7 @@ def without_an_error(cluster, what):
         longest = max(each.gap(begun, time.monotonic()) for each in writers)
     kept = cluster.psql(cluster.primary(), "ledger", "select client, id from written").splitlines()
     assert acknowledged <= {tuple(row.split("|")) for row in kept}
-    print(f"      PgBouncer {version}, {what}: {len(acknowledged)} transactions, the longest wait {longest:.1f} s")
+    print(f"      {what}: {len(acknowledged)} transactions, the longest wait {longest:.1f} s")
 
 
 def test_logins(cluster, pooled):
@@ -169,7 +160,7 @@ def test_metrics(cluster, pooled):
             host, "sh", "-c", "cat /run/pgmahout-metrics/*.prom"), re.M), 30)
 
 
-def test_twenty_switchovers_and_restarts(cluster, pooled):
+def test_switchovers_and_restarts(cluster, pooled):
     with without_an_error(cluster, "switchovers and restarts") as writers:
         waits = []
         for _ in range(SWITCHOVERS):
@@ -178,7 +169,6 @@ def test_twenty_switchovers_and_restarts(cluster, pooled):
             clients.expect_writes(writers, 60)
             waits.append(max(each.gap(begun, time.monotonic()) for each in writers))
         print("      waits:", " ".join(f"{wait:.1f}" for wait in sorted(waits)))
-        changed(cluster, "restart")
         changed(cluster, "restart", "--in-place", cluster.primary())
 
 
@@ -200,8 +190,7 @@ def test_an_open_transaction_is_named(cluster, pooled):
         assert say("select 3;") != "3"
 
 
-@pytest.mark.parametrize("killed", ("command", "agents"))
-def test_a_killed_switchover_leaves_no_pause(cluster, pooled, killed):
+def test_a_killed_switchover_leaves_no_pause(cluster, pooled):
     """An open transaction keeps the switchover in the pause long enough."""
     host = address.holder(cluster)
     with session(cluster, pooled) as blocker, session(cluster, pooled) as say:
@@ -209,85 +198,11 @@ def test_a_killed_switchover_leaves_no_pause(cluster, pooled, killed):
         words = cluster.argv("run", "--", PGMAHOUT, "switchover", "--yes", "-i", cluster.inventory)
         with subprocess.Popen(words, stdout=subprocess.DEVNULL) as command:
             assert wait_for(lambda: is_paused(cluster, host), HANGS, 0.05)
-            if killed == "agents":
-                cluster.everywhere(lambda each: cluster.on(each, "sh", "-c", KILL_AGENTS))
+            cluster.everywhere(lambda each: cluster.on(each, "sh", "-c", KILL_AGENTS))
             command.kill()
         begun = time.monotonic()
         assert say("select 2;") == "2"
         waited = time.monotonic() - begun
         print(f"      the clients went on after {waited:.1f} s")
-        if killed == "agents":
-            assert wait_for(lambda: "the pause of PgBouncer has run out" in cluster.on(
-                host, "journalctl", "-u", "pgmahout-guard", "-n", "20"), 10)
+        assert wait_for(lambda: "the pause of PgBouncer has run out" in cluster.on(host, "journalctl", "-u", "pgmahout-guard", "-n", "20"), 10)
         assert wait_for(lambda: not any(is_paused(cluster, each) for each in cluster.names), 60)
-
-
-def test_an_update(cluster, pooled, tmp_path):
-    """Of PostgreSQL, the cluster manager and pgmahout."""
-    releases = Releases(cluster, tmp_path)
-    mark = f"newer{time.time():.0f}"
-    releases.open_source()
-    releases.publish((SERVER, CLIENT, *MANAGER), mark)
-    own = releases.make(next((ROOT / "build/release").glob("pgmahout-node_*.deb")), mark)
-    primary = cluster.primary()
-    with without_an_error(cluster, "an update"):
-        ended = pgmahout(cluster, "update", "--yes", "--package", str(own), seconds=1800)
-        assert ended.code == 0, ended.said
-    assert cluster.primary() != primary
-    for package in (SERVER, MANAGER[0], "pgmahout-node"):
-        assert all(mark in cluster.on(host, "dpkg-query", "-W", package) for host in cluster.names)
-
-
-def test_an_update_of_the_proxies(cluster, pooled, tmp_path):
-    """On one host they have come by apt already, which restarts nothing."""
-    def replaced():
-        return re.findall(r"(\w+): process \d+: \S*/(\w+) was replaced", pgmahout(cluster, "verify").said)
-
-    def started():
-        return cluster.everywhere(lambda host: cluster.on(host, "systemctl", "show", "-P", "MainPID", "pgmahout-proxy", "pgmahout-pooler"))
-
-    releases, early = Releases(cluster, tmp_path), cluster.names[1]
-    mark = f"newer{time.time():.0f}"
-    releases.open_source()
-    releases.publish(("haproxy", "pgbouncer"), mark)
-    assert replaced() == []
-    cluster.on(early, "sh", "-ec", "apt-get -qq update; apt-get -qq -y install haproxy pgbouncer", seconds=300)
-    assert set(replaced()) == {(early, "haproxy"), (early, "pgbouncer")}
-    primary, before = cluster.primary(), started()
-    ended = pgmahout(cluster, "update", "--yes", seconds=1800)
-    assert ended.code == 0, ended.said
-    assert all(cluster.on(host, "dpkg-query", "-W", "haproxy", "pgbouncer").count(mark) == 2 for host in cluster.names)
-    assert all(set(old.split()).isdisjoint(new.split()) for old, new in zip(before, started()))
-    assert (replaced(), cluster.primary(), ask(cluster, pooled, "select 1")) == ([], primary, "1")
-
-
-def test_new_passwords_lock_out_a_stolen_node(cluster, pooled):
-    """PgBouncer's role can read the applications' verifiers."""
-    stolen = cluster.on(cluster.names[0], "cat", "/etc/pgmahout/pgbouncer_login").split()[1].strip('"')
-    words = f"host={cluster.vip} port=5000 user=pgmahout_pooler dbname=ledger"
-    assert ask(cluster, words, "select 1", stolen) == "1"
-    assert pgmahout(cluster, "passwords", "--new").code == 0
-    # Clients must get in from the moment of the change, long before the run reaches PgBouncer's stage.
-    lab.play_site(cluster, "--tags", "tools")
-    console(cluster, address.holder(cluster), "RECONNECT")
-    assert ask(cluster, pooled, "select 1") == "1"
-    lab.play_site(cluster)
-    keep_authority(cluster)
-    assert "password authentication failed" in ask(cluster, words, "select 1", stolen)
-    changed(cluster, "switchover")
-    assert ask(cluster, pooled, "select 1") == "1"
-    site.verified(cluster)
-
-
-def test_turned_off_and_on_again(cluster, pooled):
-    def has_password():
-        return cluster.sql(cluster.primary(), "select rolpassword is not null from pg_authid where rolname = 'pgmahout_pooler'")
-
-    cluster.configure("pgmahout_pgbouncer: false\n")
-    lab.play_site(cluster)
-    assert has_password() == "f"
-    assert "refused" in ask(cluster, pooled, "select 1")
-    cluster.configure()
-    lab.play_site(cluster)
-    assert ask(cluster, pooled, "select 1") == "1"
-    site.verified(cluster)

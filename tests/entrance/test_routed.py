@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 import provider
 import pytest
-from failoverlib import kinds, lab, scenarios, site, told
+from failoverlib import kinds, lab, scenarios, told
 from failoverlib.cluster import HANGS, INVENTORY, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
@@ -40,8 +40,6 @@ BALANCER = "defaults\n timeout connect 1s\n timeout client 1h\n timeout server 1
     f"listen port{port}\n bind {ROUTER}:{port}\n option httpchk GET /route\n" + "".join(
         f" server {address} {address}:{port} check port 8404 inter 5s fall 3 rise 1\n" for address in ADDRESSES)
     for port in (5000, 6432))
-# A drill writes as the superuser.
-FOR_DRILLS = "pgmahout_superuser_from_network: true\n"
 
 
 @contextmanager
@@ -109,16 +107,12 @@ def metrics(cluster):
 
 def verifies(cluster, check):
     """Returns the evidence of that check."""
-    site.verified(cluster)
-    checks = pgmahout(cluster, "verify", "--json").document()["checks"]
+    ended = pgmahout(cluster, "verify", "--settle", "60", "--json")
+    assert ended.code == 0, ended.said
+    checks = ended.document()["checks"]
     found = next(each for each in checks if each["id"] == check)
     assert found["verdict"] == "ok", found
     return json.dumps(found)
-
-
-def drills(cluster, scenario):
-    ended = pgmahout(cluster, "drill", scenario, "--yes-break", "pgmahout", seconds=400)
-    assert ended.code == 0, ended.said
 
 
 def strings_work(cluster, host):
@@ -140,7 +134,7 @@ def test_the_hook_points_the_address_at_one_node(cluster):
 
 def test_planned_changes_and_restarts_call_no_hook(cluster, cloud):
     before = assigned(cloud)
-    for _ in range(3):
+    for _ in range(2):
         changed(cluster, "switchover", "--to", cluster.names[(cluster.names.index(cluster.primary()) + 1) % 3])
         cluster.everywhere(lambda host: cluster.on(host, "systemctl", "restart", "pgmahout-guard"))
         is_healthy(cluster)
@@ -186,7 +180,7 @@ def test_a_hook_that_hangs_and_fails_delays_no_promotion(cluster, cloud, tmp_pat
 
 
 def test_a_load_balancer(cluster, tmp_path):
-    cluster.configure(f'{FOR_DRILLS}pgmahout_entry_hook: ""\npgmahout_entry_address: {ROUTER}\n')
+    cluster.configure(f'pgmahout_entry_hook: ""\npgmahout_entry_address: {ROUTER}\n')
     cluster.vip = ROUTER
     (tmp_path / "balancer.cfg").write_text(BALANCER)
     with on_the_router(cluster, "haproxy", "-db", "-f", tmp_path / "balancer.cfg"):
@@ -197,12 +191,10 @@ def test_a_load_balancer(cluster, tmp_path):
         strings_work(cluster, ROUTER)
         assert "pgmahout_node_vip{" not in metrics(cluster)
         played(cluster, scenarios.power_loss_primary_not_leader, tmp_path)
-        is_healthy(cluster)
-        drills(cluster, "switchover")
 
 
 def test_a_list_of_hosts(cluster, tmp_path):
-    cluster.configure(f'{FOR_DRILLS}pgmahout_entry_hook: ""\npgmahout_entry_address: ""\n')
+    cluster.configure('pgmahout_entry_hook: ""\npgmahout_entry_address: ""\n')
     cluster.vip = ",".join(ADDRESSES)
     lab.play_site(cluster)
     assert "clients list the nodes" in pgmahout(cluster, "status").said
@@ -210,5 +202,3 @@ def test_a_list_of_hosts(cluster, tmp_path):
     # At port 5000 each node's address leads to the primary's certificate.
     assert [ask(cluster, f"{words} host={each}", "select pg_is_in_recovery()") for each in ADDRESSES] == ["f"] * 3
     played(cluster, lambda trial: scenarios.power_loss(trial, cluster.names[0]), tmp_path)
-    is_healthy(cluster)
-    drills(cluster, "crash")

@@ -3,14 +3,10 @@
 import subprocess
 from contextlib import contextmanager
 
-from failoverlib import kinds
+from failoverlib import lab
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
-from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
 from steps import is_healthy
-
-KIND = kinds.Kind(lambda: InitialCluster(settings=kinds.BACKUPS + "pgmahout_alert_receivers: http://10.0.0.1:8099/\n"),
-                  kinds.deploy_with_backups, "harm")
 
 
 def flat(ended):
@@ -23,6 +19,9 @@ def at(cluster, port=5000, user="ledger"):
 
 def roles(cluster):
     """The primary and the standbys of a healthy cluster, whose brake holds no failover back."""
+    if cluster.hurt:
+        cluster.configure()
+        lab.put_back(cluster)
     is_healthy(cluster)
     cluster.forget_changes()
     primary = cluster.primary()

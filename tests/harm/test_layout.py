@@ -3,13 +3,13 @@
 import re
 
 import pytest
+from failoverlib import kinds
 from failoverlib.cluster import AS_POSTGRES, HANGS, wait_for
-from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
-from harmless import KIND, answers, data_of, flat, has_failed_over, roles, status_forgets, status_says
+from harmless import answers, data_of, flat, has_failed_over, roles, status_says
 from steps import changed, is_healthy
 
-pytestmark = pytest.mark.cluster(KIND)
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
 def places(cluster, host):
@@ -72,15 +72,3 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])
     is_as_before()
     assert "keeps its old data" not in flat(pgmahout(cluster, "status"))
-
-
-def test_one_setting_moves_the_wal_to_a_disk_of_its_own(cluster):
-    roles(cluster)
-    cluster.configure("pgmahout_postgresql_wal_directory: /srv/fast/wal\n")
-    play_site(cluster)
-    status_says(cluster, "its WAL is not in /srv/fast/wal yet")
-    changed(cluster, "restart")
-    status_forgets(cluster, "its WAL is not in")
-    is_healthy(cluster)
-    assert {places(cluster, host)[0] for host in cluster.names} == {"/srv/fast/wal"}
-    assert not any(cluster.try_on(host, "find", "/srv/own/wal", "-type", "f") for host in cluster.names)

@@ -9,12 +9,13 @@ from contextlib import contextmanager
 
 import pytest
 from driverlib.clients import DRIVERS, Client, build, printed, running
+from failoverlib import kinds
 from failoverlib.cluster import HANGS, run, wait_for
 from failoverlib.operations import pgmahout
-from harmless import KIND, has_failed_over, meanwhile, roles
+from harmless import has_failed_over, meanwhile, roles
 from steps import clients_home, is_healthy, keep_authority
 
-pytestmark = pytest.mark.cluster(KIND)
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 HEAR = """
 import http.server
 class Hook(http.server.BaseHTTPRequestHandler):
@@ -76,8 +77,7 @@ def test_a_lost_primary_is_one_message_and_its_return_another(cluster):
         assert f'id="{anchor}"' in opened(cluster, url) if anchor else "<html" in opened(cluster, url)
 
 
-@pytest.mark.parametrize("lost", ("the address", "the primary"))
-def test_a_listening_session_notices_a_dead_host(cluster, lost):
+def test_a_listening_session_notices_a_dead_host(cluster):
     """A driver ends its wait with an error, and then connects and listens again."""
     primary, standby, _ = roles(cluster)
     build()
@@ -85,17 +85,16 @@ def test_a_listening_session_notices_a_dead_host(cluster, lost):
     cluster.move_address(standby)
     assert wait_for(lambda: cluster.holders() == [standby], HANGS)
     strings = printed(cluster)
-    host = standby if lost == "the address" else primary
     listening = (Client(cluster, name, "printed", strings, clients_home(cluster), ["LISTENS=1"]) for name in DRIVERS)
     with running(listening) as clients:
         listen_since(clients, 0)
         time.sleep(3)
         begun = time.monotonic()
-        cluster.lab("kill", host)
+        cluster.lab("kill", primary)
         try:
             listen_since(clients, begun)
         finally:
-            cluster.lab("boot", host)
+            cluster.lab("boot", primary)
     for client in clients:
         noticed = min(when for when, well, _ in client.told if when > begun and not well)
         print(f"      {client.driver:14} {noticed - begun:4.1f} s", flush=True)

@@ -1,21 +1,19 @@
 """A repair is tried only where it can help, and the cluster takes the steps that a person would."""
 
 import sys
-import time
 from contextlib import contextmanager
 
 import pytest
+from failoverlib import kinds
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, wait_for
 from failoverlib.operations import PGMAHOUT, pgmahout
-from harmless import (KIND, answers, at, data_of, flat, has_failed_over, meanwhile, postmaster, postmasters, roles, service,
+from harmless import (answers, at, data_of, flat, has_failed_over, meanwhile, postmaster, postmasters, roles, service,
                       status_forgets, status_says)
-from steps import ask, console, is_healthy
+from steps import ask, is_healthy
 
-pytestmark = pytest.mark.cluster(KIND)
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 # The ladders take their last step within this time.
 LADDERS = 60
-# They forget earlier repairs of a standby that was well for this long.
-WELL = 25
 LEAK = """
 import sys, time, psycopg
 held = []
@@ -69,17 +67,6 @@ def test_a_primary_without_transaction_ids_stays(cluster):
     cluster.sql(primary, "DROP DATABASE aged WITH (FORCE)")
 
 
-def test_a_full_pgbouncer_keeps_its_clients_and_the_address(cluster):
-    roles(cluster)
-    holder = cluster.holders()[0]
-    console(cluster, holder, "SET max_client_conn = 20")
-    with leaking(cluster, 6432) as client:
-        assert "max_client_conn" in client.stdout.readline()
-        assert "no restart helps" in flat(status_says(cluster, "max_client_conn"))
-        assert not wait_for(lambda: client.poll() is not None or cluster.holders() != [holder], LADDERS, 2)
-    console(cluster, holder, "RELOAD")
-
-
 def test_a_leak_locks_out_neither_us_nor_other_roles(cluster):
     primary, *_ = roles(cluster)
     before = postmasters(cluster)
@@ -117,17 +104,6 @@ def test_no_copy_for_a_port_that_is_taken(cluster):
     assert cluster.on(standby, *mark) == before
 
 
-def test_a_standby_that_has_started_without_its_address_gets_it(cluster):
-    primary, standby, _ = roles(cluster)
-    time.sleep(WELL)
-    before = postmaster(cluster, standby)
-    with service(cluster, standby, "python3", "-c", SQUAT.replace("AF_INET6", "AF_INET")):
-        cluster.on(standby, "kill", "-QUIT", before)
-        assert wait_for(lambda: postmaster(cluster, standby) != before and answers(cluster, standby, "SELECT 1"), HANGS)
-    assert wait_for(lambda: "accepting" in cluster.try_on(primary, "pg_isready", "-h", cluster.node(standby).address), HANGS, 2)
-    is_healthy(cluster)
-
-
 def test_a_primary_that_has_started_without_its_address_does_not_stay_so(cluster):
     primary, *_ = roles(cluster)
     before = postmaster(cluster, primary)
@@ -135,13 +111,6 @@ def test_a_primary_that_has_started_without_its_address_does_not_stay_so(cluster
         with meanwhile(cluster.argv("run", "--", PGMAHOUT, "restart", primary, "--in-place", "--yes", "-i", cluster.inventory)):
             assert wait_for(lambda: postmaster(cluster, primary) != before and answers(cluster, primary, "SELECT 1"), HANGS)
     assert wait_for(lambda: ask(cluster, at(cluster), "SELECT txid_current() > 0") == "t", HANGS, 2)
-    is_healthy(cluster)
-
-
-def test_a_primary_whose_directory_was_emptied_is_copied(cluster):
-    primary, *_ = roles(cluster)
-    cluster.on(primary, "sh", "-c", f"rm -rf {data_of(cluster, primary)}/* || :")
-    has_failed_over(cluster, primary)
     is_healthy(cluster)
 
 

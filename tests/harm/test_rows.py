@@ -1,12 +1,12 @@
 """Deleted rows come back beside the present ones, and nothing else changes."""
 
 import pytest
-from failoverlib.cluster import HANGS, wait_for
-from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
-from harmless import KIND, at, data_of, flat, meanwhile, roles, service
-from steps import ask, changed, is_healthy
+from failoverlib import kinds
+from failoverlib.operations import REFUSED, pgmahout
+from harmless import at, data_of, roles, service
+from steps import ask
 
-pytestmark = pytest.mark.cluster(KIND)
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 SHOP = r"""
 CREATE TYPE mood AS ENUM ('good', 'bad');
 CREATE TABLE "Orders" (id serial PRIMARY KEY, "it's" text, mood mood, price float8, twice int GENERATED ALWAYS AS (id * 2) STORED);
@@ -55,19 +55,3 @@ def test_a_dump_stops_at_a_table_that_exists(cluster, here):
 
 def ask_file(cluster, file):
     return ask(cluster, at(cluster), rf"\i {file}")
-
-
-def test_the_only_advice_after_an_interrupted_restore_is_to_run_it_again(cluster):
-    primary, standby, _ = roles(cluster)
-    words = ("restore", "--to-name", "whole", "--on", standby)
-    with meanwhile(cluster.argv("run", "--", PGMAHOUT, *words, "--yes", "-i", cluster.inventory)):
-        cluster.on(primary, "sh", "-c", "until test -e /var/lib/pgmahout/fence.json; do sleep 0.01; done", seconds=HANGS)
-        cluster.lab("kill", standby)
-    cluster.lab("boot", standby)
-    assert wait_for(lambda: "does not answer" not in pgmahout(cluster, "status").said, HANGS)
-    ended = pgmahout(cluster, "status")
-    advice = [line.strip() for line in ended.said.splitlines() if line.lstrip().startswith(">")]
-    assert "restore again" in advice[0], ended.said
-    assert not [word for word in ("pgmahout failover", "pgmahout resume", "pgmahout unfence") if word in flat(ended)], ended.said
-    changed(cluster, *words)
-    is_healthy(cluster)

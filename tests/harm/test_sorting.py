@@ -1,11 +1,12 @@
 """Text never sorts wrongly in silence, and a node says what its data need and it lacks."""
 
 import pytest
+from failoverlib import kinds
 from failoverlib.operations import REFUSED, pgmahout
-from harmless import KIND, flat, roles, status_forgets, status_says
+from harmless import flat, roles, status_forgets, status_says
 from steps import changed, is_healthy
 
-pytestmark = pytest.mark.cluster(KIND)
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
 def make_locale(cluster, host, name):

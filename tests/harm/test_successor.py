@@ -1,12 +1,13 @@
 """A new primary is as good as the old one, and a plan names what the change would end."""
 
 import pytest
+from failoverlib import kinds
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, wait_for
 from failoverlib.operations import pgmahout
-from harmless import KIND, answers, at, flat, has_failed_over, meanwhile, roles, status_forgets, status_says
+from harmless import answers, at, flat, has_failed_over, meanwhile, roles, status_forgets, status_says
 from steps import ask, changed, is_healthy, psql_words, session
 
-pytestmark = pytest.mark.cluster(KIND)
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 POSITION = "SELECT restart_lsn FROM pg_replication_slots WHERE slot_name = 'barman'"
 
 

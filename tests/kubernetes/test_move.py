@@ -11,7 +11,6 @@ import pytest
 from api_server import applied, running_api
 from failoverlib import kinds, site, watch
 from failoverlib.cluster import HANGS, STACK, wait_for
-from failoverlib.initial import InitialCluster
 from failoverlib.lab import play_site
 from failoverlib.operations import PGMAHOUT, REFUSED, invalid, pgmahout
 from ledgerlib import audit, receipts
@@ -21,9 +20,8 @@ from steps import changed, is_healthy, played
 
 INCOMPLETE = 6
 CONTROLLER = "10.0.0.1"
-SETTINGS = "pgmahout_postgresql_settings: {max_locks_per_transaction: 100}\n"
 PREPARED = f"pgmahout_kubernetes_networks: {CONTROLLER}/32\npgmahout_kubernetes_memory_mb: 512\n"
-pytestmark = pytest.mark.cluster(kinds.Kind(lambda: InitialCluster(settings=SETTINGS), kinds.deploy, "moving"))
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
 @pytest.fixture(scope="module")

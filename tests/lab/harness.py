@@ -4,9 +4,10 @@ import json
 import re
 import time
 from collections import Counter
+from contextlib import ExitStack
 
 import pytest
-from failoverlib import kinds, lab, phases, shown
+from failoverlib import built, kinds, lab, phases, shown
 from failoverlib.cluster import ROOT, STACK
 from lablib.systems import CHOSEN
 
@@ -18,13 +19,12 @@ all_seconds = Counter()
 
 def pytest_addoption(parser):
     options = parser.getgroup("lab")
-    options.addoption("--story", action="append", metavar="NAME", help="only the steps of these stories")
+    options.addoption("--story", action="append", metavar="NAME", help="of the files that tell several, only these stories")
     options.addoption("--keep", action="store_true", help="leave the lab as it is in the end")
 
 
 def stories(**told):
-    """Parametrizes a test with `step`. A story is a kind of cluster and its steps, in their order. Each story gets a
-    cluster of its own."""
+    """Parametrizes a test with `step`. A story is a kind of cluster and its steps, in their order."""
     rows = [pytest.param(kind, name, step, id=f"{name}-{getattr(step, 'name', None) or step.__name__}")
             for name, (kind, steps) in told.items() for step in steps]
     return pytest.mark.parametrize("kind, story_name, step", rows, indirect=["kind"], scope="module")
@@ -41,19 +41,40 @@ def kind(request):
     return getattr(request, "param", None) or request.node.get_closest_marker("cluster").args[0]
 
 
-@pytest.fixture(scope="module")
-def cluster(request, kind, story_name):
-    """It depends on the story so that it ends with it."""
-    with kinds.standing(kind, request.config.getoption("--keep")) as made:
-        request.config.stash[STANDING] = made
+class Stand(ExitStack):
+    """The next file or story goes on with the same cluster, unless that is hurt or its inventory was changed."""
+
+    kind = cluster = inventory = None
+
+    def cluster_of(self, kind, keep):
+        if kind is not self.kind or not kind.make or self.cluster.hurt or self.inventory != built.digest(self.cluster.inventory):
+            self.kind = None
+            self.close()
+            self.cluster = self.enter_context(kinds.standing(kind, keep))
+            self.kind, self.inventory = kind, built.digest(self.cluster.inventory)
+        self.cluster.is_lightly_used = True
+        return self.cluster
+
+
+@pytest.fixture(scope="session")
+def stand():
+    with Stand() as made:
         yield made
-        del request.config.stash[STANDING]
+
+
+@pytest.fixture(scope="module")
+def cluster(request, stand, kind, story_name):
+    """It depends on the story so that it ends with it."""
+    request.config.stash[STANDING] = stand.cluster_of(kind, request.config.getoption("--keep"))
+    yield stand.cluster
+    del request.config.stash[STANDING]
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
     if names := config.getoption("--story"):
-        items[:] = [item for item in items if hasattr(item, "callspec") and item.callspec.params.get("story_name") in names]
+        items[:] = [item for item in items if not hasattr(item, "callspec")
+                    or item.callspec.params.get("story_name", names[0]) in names]
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -65,6 +86,7 @@ def pytest_runtest_makereport(item):
     if report.failed and not item.stash.get(FAILED, False):
         item.stash[FAILED] = True
         if standing := item.config.stash.get(STANDING, None):
+            standing.hurt = True
             print(f"\n{report.longreprtext}", flush=True)
             lab.keep_logs(standing, re.sub(r"\W+", "_", item.name))
 

@@ -15,10 +15,8 @@ def is_healthy(cluster):
 
 def refreshed(cluster):
     """Healthy, and without the damage of an earlier test. The ladders and the brake remember nothing of it."""
-    # Nothing here measures fractions of a second, and the usual load takes more than one processor.
-    cluster.ledger_options = ("--encrypted", "--interval", "0.1", "--reconnect", "0.3")
-    cluster.probe_options = ("--period", "0.1")
     if cluster.hurt:
+        cluster.configure()
         lab.put_back(cluster)
     else:
         cluster.forget_changes()

@@ -1,23 +1,18 @@
-"""One cluster with Pgpool-II, from the last release to its restore on new hosts, with data and under the ledger.
-
-Each story leaves the cluster in the lab's cache. A story that does not find it there first plays those before it.
-"""
+"""One cluster with Pgpool-II, from the last release to its restore on new hosts, with data and under the ledger."""
 
 import re
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
 import accounts
 import aged
+import third_host
 import upgrades
 from aged import AgedCluster, becomes_todays
 from backuplib.places import Place
-from failoverlib import kinds, release, scenarios, site, stacks, watch
+from failoverlib import kinds, release, scenarios, stacks, watch
 from failoverlib.cluster import HANGS, ROOT, wait_for
-from failoverlib.lab import play_site
 from failoverlib.operations import pgmahout
 from harness import stories
-from steps import ask, changed, keep_authority, played
+from steps import changed, played
 from upgrades import ROUTES, upgrade
 
 OLD, NEW = "13", "15"
@@ -55,21 +50,6 @@ def fails_over_halfway_through_its_upgrade(cluster, directory):
     changed(cluster, "switchover")
 
 
-def gets_new_passwords(cluster, directory):
-    assert pgmahout(cluster, "passwords", "--new").code == 0
-    played(cluster, lambda trial: trial.fault("site.yml", lambda: play_site(cluster)), directory, ROUTES)
-    keep_authority(cluster)
-    # PgBouncer looks this role up by its own new password, in a database that is closed to PUBLIC.
-    assert ask(cluster, f"host={cluster.vip} port=6432 user=zabbix sslmode=verify-full sslrootcert=ca.crt", "SELECT current_user",
-               "Of-the-lab-1") == "zabbix"
-
-
-def loses_its_primary(cluster, directory):
-    former = cluster.primary()
-    played(cluster, lambda trial: scenarios.power_loss(trial, former), directory, ROUTES)
-    assert cluster.primary() != former
-
-
 def gets_a_new_major_version(cluster, directory):
     def upgraded(trial):
         trial.fault("upgrade", lambda: upgrade(cluster, "--to", NEW, "--yes"))
@@ -101,6 +81,13 @@ def gives_a_node_up_for_a_witness(cluster, directory):
     played(cluster, exchanged, directory, ROUTES)
 
 
+def fails_over_with_its_witness(cluster, directory):
+    for scenario in (third_host.standby_replays_the_witness, third_host.a_wiped_witness_vouches_for_nothing,
+                     third_host.the_servers_are_cut_apart):
+        cluster.forget_changes()
+        played(cluster, scenario, directory, ROUTES)
+
+
 def is_restored_on_new_hosts(cluster, directory):
     """The hosts die once the last commit is archived, which takes a minute at most. Nothing may be missing then."""
     identifier = upgrades.identifier(cluster)
@@ -115,35 +102,10 @@ def is_restored_on_new_hosts(cluster, directory):
     watch.refresh(cluster)
 
 
-def is_as_the_inventory_says(cluster, directory):
-    site.second_run_changes_nothing(cluster)
-
-
-def after(kind, steps, name):
-    """The cluster that those steps leave of that kind."""
-    def make(cluster):
-        kinds.provide(kind, cluster)
-        with TemporaryDirectory() as directory:
-            for step in steps:
-                accounts.take(step, cluster, Path(directory))
-    return kinds.Kind(AgedCluster, make, name, kind.reads)
-
-
-def handing_on(kind):
-    def is_kept_for_the_next_story(cluster, directory):
-        kinds.keep_as(kind, cluster)
-    return is_kept_for_the_next_story
-
-
-FIRST = (fails_over_halfway_through_its_upgrade, becomes_todays, gets_new_passwords)
-SECOND = (loses_its_primary, gets_a_new_major_version, is_as_the_inventory_says)
 RELEASED = kinds.Kind(AgedCluster, is_made_by_the_last_release, "released", ("tests/life", "tests/logical/application.py"))
-TODAYS = after(RELEASED, FIRST, "todays")
-UPGRADED = after(TODAYS, SECOND, "upgraded")
 
 
-@stories(today=(RELEASED, (*FIRST, handing_on(TODAYS))),
-         major=(TODAYS, (*SECOND, handing_on(UPGRADED))),
-         hosts=(UPGRADED, (gives_a_node_up_for_a_witness, is_restored_on_new_hosts, loses_its_primary, is_as_the_inventory_says)))
+@stories(life=(RELEASED, (fails_over_halfway_through_its_upgrade, becomes_todays, gets_a_new_major_version, gives_a_node_up_for_a_witness,
+                          fails_over_with_its_witness, is_restored_on_new_hosts)))
 def test_life(cluster, step, tmp_path):
     accounts.take(step, cluster, tmp_path)

@@ -1,20 +1,11 @@
-"""One cluster with Patroni, through newer packages and a new machine to a new major version, with data and under the ledger."""
+"""One cluster with Patroni, through a new machine and newer packages to the other stack, under the ledger."""
 
-import accounts
-import application
-import upgrades
-from failoverlib import etcd_stops, site, stacks
+from failoverlib import etcd_stops, kinds, stacks
 from failoverlib.newer_packages import CLIENT, MANAGER, SERVER, Releases
 from failoverlib.operations import pgmahout
 from harness import stories
 from steps import played
-from upgrades import NEW, ROUTES, upgrade
-
-
-def is_in_use(cluster, directory):
-    application.feed(cluster, cluster.primary(), "bench", upgrades.IDENTITIES)
-    played(cluster, lambda trial: trial.fault("the application works", lambda: application.work(cluster)), directory)
-    accounts.write_down(cluster)
+from upgrades import ROUTES
 
 
 def keeps_its_primary_while_etcd_restarts(cluster, directory):
@@ -44,18 +35,12 @@ def gets_a_new_machine(cluster, directory):
     played(cluster, stacks.machine_replaced, directory, ROUTES)
 
 
-def gets_a_new_major_version_online(cluster, directory):
-    def upgraded(trial):
-        trial.fault("upgrade", lambda: upgrade(cluster, "--to", NEW, "--online", "--yes"))
-        upgrade(cluster, "finish", "--yes")
-
-    played(cluster, upgraded, directory, ROUTES)
-    cluster.configure(upgrades.SETTINGS.format(NEW))
-    assert upgrades.serving(cluster) == {NEW}
-    site.second_run_changes_nothing(cluster)
+def becomes_a_cluster_with_pgpool(cluster, directory):
+    cluster.other_port = 5000
+    played(cluster, stacks.converted, directory)
 
 
-@stories(patroni=(upgrades.OLD_CLUSTER, (is_in_use, keeps_its_primary_while_etcd_restarts, gets_a_new_machine, gets_newer_packages,
-                                         gets_a_new_major_version_online)))
+@stories(patroni=(kinds.INITIAL, (keeps_its_primary_while_etcd_restarts, gets_a_new_machine, gets_newer_packages,
+                                  becomes_a_cluster_with_pgpool)))
 def test_life(cluster, step, tmp_path):
-    accounts.take(step, cluster, tmp_path)
+    step(cluster, tmp_path)

@@ -1,7 +1,5 @@
 """Clients of logical slots, on the controller. They reach the primary by port 5000."""
 import shutil
-import subprocess
-import sys
 import tempfile
 from contextlib import contextmanager
 from pathlib import Path
@@ -11,18 +9,6 @@ from lablib.systems import SYSTEM
 from ledgerlib.client import TABLE
 
 PROGRAMS = Path("/usr/lib/postgresql/15/bin")
-# It answers every keepalive, and confirms nothing after its first message.
-STUCK = """
-import sys, psycopg2.extras
-cursor = psycopg2.connect(sys.argv[1], connection_factory=psycopg2.extras.LogicalReplicationConnection).cursor()
-cursor.start_replication(slot_name=sys.argv[2], options={"proto_version": "1", "publication_names": "everything"})
-confirmed = []
-def take(message):
-    if not confirmed:
-        confirmed.append(cursor.send_feedback(flush_lsn=message.data_start or 1, force=True))
-        print("reading", flush=True)
-cursor.consume_stream(take, 1)
-"""
 
 
 def must(*words):
@@ -92,16 +78,3 @@ def subscriber(cluster):
         finally:
             must(*control, "-m", "immediate", "stop")
             print(*Path(scratch, "log").read_text().splitlines()[-10:], sep="\n")
-
-
-@contextmanager
-def stuck_client(cluster, slot, name="stuck", place=""):
-    """It needs a writer to begin. `place` is another host and port."""
-    words = cluster.argv("run", "--", "timeout", "600", sys.executable, "-c", STUCK,
-                         f"{publisher(cluster)} application_name={name} {place}", slot)
-    with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as client:
-        try:
-            assert client.stdout.readline() == "reading\n", client.stdout.read()
-            yield
-        finally:
-            client.terminate()

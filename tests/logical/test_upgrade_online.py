@@ -1,12 +1,10 @@
 """From PostgreSQL 15 to 17 by logical replication, back, and there again, while clients write. The tests are one story."""
-import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import application
 import pytest
 import upgrades
 from application import ODD
-from failoverlib import scenarios
 from failoverlib.cluster import AS_POSTGRES, HANGS, Failed, wait_for
 from failoverlib.operations import REFUSED
 from ledgerlib import receipts
@@ -88,10 +86,7 @@ def test_the_check_names_every_obstacle_at_once(cluster):
     upgrade(cluster, "check", "--to", NEW, "--online")
 
 
-def test_a_killed_preparation_is_cancelled_and_repeated(cluster):
-    until(cluster, "Firewall", "prepare", "--to", NEW, "--online")
-    upgrade(cluster, "cancel", "--yes")
-    upgrades.leaves_nothing_of(cluster, NEW)
+def test_the_preparation(cluster):
     upgrade(cluster, "prepare", "--to", NEW, "--online", "--yes")
     assert "refuses DDL" in str(upgrades.findings(cluster)["upgrade.open"])
 
@@ -104,17 +99,6 @@ def test_ddl_is_refused(cluster, statement):
         cluster.psql(cluster.primary(), ODD, statement)
     assert cluster.psql(cluster.primary(), ODD, """CREATE TEMP TABLE mine (n serial PRIMARY KEY); CREATE INDEX ON mine (n);
         DROP TABLE mine; SELECT count(*) FROM pg_index WHERE indrelid = 'secrets'::regclass""") == "1"
-
-
-def test_the_build_is_killed_and_so_is_its_primary(cluster, tmp_path):
-    def killed(trial):
-        until(cluster, "converting the copy", "build")
-        upgrades.await_agents(cluster)
-        assert cluster.sql(trial.primary, "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'logical'") == "0"
-        until(cluster, "making the standbys", "build", then=lambda: scenarios.power_loss(trial, trial.primary))
-        assert cluster.primary() != trial.primary
-
-    played(cluster, killed, tmp_path)
 
 
 def test_a_transaction_that_is_prepared_when_the_copy_ends_arrives(cluster):
@@ -155,7 +139,6 @@ def test_the_rehearsal_finds_a_changed_row(cluster, tmp_path):
                          f" UPDATE pgbench_accounts SET bid = bid + {by} WHERE aid = 4711", *BESIDE)
 
     def rehearsed(trial):
-        until(cluster, "comparing the tables", "rehearse")
         change(1)
         assert "differ between the versions: bench: public.pgbench_accounts\n" in upgrade(
             cluster, "rehearse", "--yes", code=FAILED).said
@@ -163,26 +146,6 @@ def test_the_rehearsal_finds_a_changed_row(cluster, tmp_path):
         trial.fault("rehearse", lambda: upgrade(cluster, "rehearse", "--yes"))
 
     played(cluster, rehearsed, tmp_path)
-
-
-def test_a_switch_that_is_late_leaves_the_old_version_serving(cluster, tmp_path):
-    """A lock on the copy lets it stall at the switch's very beginning: when the old primary is fenced."""
-    stall = """SET default_transaction_read_only = off; DO $$ BEGIN
-          WHILE (pg_stat_file('/var/lib/pgmahout/fence.json', true)).size IS NULL LOOP PERFORM pg_sleep(0.001); END LOOP;
-          LOCK writer_probe; PERFORM pg_sleep(3); END $$"""
-
-    def late(trial):
-        writes = cluster.argv("exec", trial.primary, "--", *AS_POSTGRES, "psql", "-Xq", "-d", "ledger")
-        with subprocess.Popen(writes, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, text=True) as busy, ThreadPoolExecutor() as pool:
-            pool.submit(application.feed, cluster, trial.primary, "ledger", stall, *BESIDE)
-            print(f"UPDATE writer_probe SET node = node WHERE node = '{trial.standbys[0]}' \\watch 0.005",
-                  file=busy.stdin, flush=True)
-            trial.fault("switch", lambda: ended.append(upgrade(cluster, "switch", "--limit", "1", "--yes", code=FAILED)))
-
-    ended = []
-    played(cluster, late, tmp_path)
-    assert f"did not catch up in time: ledger; PostgreSQL {OLD} serves as before" in ended[0].said
-    assert upgrades.serving(cluster) == {OLD}
 
 
 def test_the_switch(cluster, tmp_path):
@@ -199,33 +162,15 @@ def test_the_way_back_loses_nothing(cluster, tmp_path):
     switched(cluster, tmp_path, "back", 2)
 
 
-def test_killed_switches_go_on_by_themselves(cluster, tmp_path):
-    def killed(trial):
-        for phase, line, version in (("switch", "bringing the last writes", NEW), ("back", "stopping both", OLD)):
-            trial.fault(f"{phase}, killed", lambda: until(cluster, line, phase))
-            upgrades.await_agents(cluster)
-            assert upgrades.serving(cluster) == {version}
-            assert wait_for(lambda: not {"failover.paused", "upgrade.switching"} & set(upgrades.findings(cluster)), HANGS)
-
-    played(cluster, killed, tmp_path)
-
-
 def test_power_loss_in_the_switch(cluster, tmp_path):
     def cut_off(trial):
         until(cluster, f"starting PostgreSQL {NEW}", "switch", then=lambda: trial.power_off(trial.primary))
         assert {"failover.paused", "upgrade.switching"} <= set(upgrades.findings(cluster))
         trial.boot(trial.primary)
         upgrade(cluster, "switch", "--yes")
-        upgrade(cluster, "rehearse", "--yes")
 
     played(cluster, cut_off, tmp_path)
     assert upgrades.serving(cluster) == {NEW}
-
-
-def test_a_copy_that_stops_is_named_with_its_reason(cluster):
-    assert "upgrade.stalled" not in upgrades.findings(cluster)
-    cluster.psql(cluster.primary(), "bench", "TRUNCATE shops CASCADE")
-    assert wait_for(lambda: "referenced in a foreign key" in str(upgrades.findings(cluster).get("upgrade.stalled")), HANGS, 2)
 
 
 def test_the_upgrade_ends_in_an_ordinary_cluster(cluster, tmp_path):

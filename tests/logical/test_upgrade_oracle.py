@@ -14,7 +14,7 @@ from failoverlib.cluster import HANGS, wait_for
 from failoverlib.operations import pgmahout
 from regression import NAME
 from steps import is_healthy, played
-from third_host import THIRD, ThirdHostCluster
+from third_host import ThirdHostCluster
 from upgrades import FAILED, NEW, OLD, upgrade, words_of
 
 # PostgreSQL's own test of pg_upgrade mends these too.
@@ -36,7 +36,7 @@ EMPTY_THE_UNREADABLE = """CREATE TEMP TABLE emptied (name text); DO $$ DECLARE n
 
 
 def with_a_witness():
-    cluster = ThirdHostCluster("--witness", THIRD)
+    cluster = ThirdHostCluster()
     cluster.configure("pgmahout_logical_slots: true\npgmahout_monitoring: 'off'\n"
                       "pgmahout_max_replication_slots: 20\npgmahout_max_wal_senders: 20\npgmahout_postgresql_settings: {max_worker_processes: 20}\n")
     return cluster

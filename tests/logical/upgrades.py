@@ -6,35 +6,46 @@ import subprocess
 import application
 from failoverlib import kinds, scenarios, site
 from failoverlib.cluster import HANGS, ROOT, wait_for
-from failoverlib.initial import InitialCluster
+from failoverlib.lab import play_site
 from failoverlib.operations import PGMAHOUT, invalid, pgmahout
 from lablib.systems import SYSTEM
-from steps import is_healthy, played
+from steps import changed, is_healthy, played
 
 OLD, NEW = ("17", "18") if SYSTEM.postgresql == 17 else ("15", "17")
 FAILED = 5
-SETTINGS = """pgmahout_repository: none
-pgmahout_postgresql_version: {0}
+SETTINGS = """pgmahout_postgresql_version: {0}
 pgmahout_packages: [postgresql-{0}-ip4r]
 pgmahout_logical_slots: true
-pgmahout_monitoring: "off"
 pgmahout_postgresql_settings: {{max_prepared_transactions: 4}}
-pgmahout_backup_target: /srv/shared/backups
+pgmahout_second_backup_target: /srv/shared/second
+pgmahout_postgresql_wal_directory: /srv/fast/wal
 """
+SECOND = "/srv/shared/second"
 IDENTITIES = """ALTER TABLE pgbench_history REPLICA IDENTITY FULL;
 \\connect ledger
 ALTER TABLE ledger REPLICA IDENTITY FULL"""
 ROUTES = ("haproxy", "pooler")
 
 
+def has_its_wal_apart(cluster):
+    return all(cluster.on(host, "readlink", cluster.sql(host, "SHOW data_directory") + "/pg_wal").startswith("/srv/fast/wal")
+               for host in cluster.servers)
+
+
 def with_the_application(cluster):
-    kinds.deploy_with_backups(cluster)
+    """One setting moves the WAL to a disk of its own."""
+    cluster.on(cluster.names[0], "install", "-d", "-m", "1777", SECOND)
+    cluster.configure(SETTINGS.format(OLD))
+    play_site(cluster, "-e", "pgmahout_restart_primary=true")
+    if not has_its_wal_apart(cluster):
+        changed(cluster, "restart")
+    assert has_its_wal_apart(cluster)
     application.install(cluster)
-    assert pgmahout(cluster, "backup", "--full").code == 0
+    for option in ((), ("--second",)):
+        assert wait_for(lambda: pgmahout(cluster, "backup", "--full", *option).code == 0, HANGS, 3)
 
 
-OLD_CLUSTER = kinds.Kind(lambda: InitialCluster(settings=SETTINGS.format(OLD)), with_the_application, "upgradable",
-                         ("tests/logical/application.py", "tests/logical/upgrades.py"))
+OLD_CLUSTER = kinds.after(kinds.INITIAL, with_the_application, "upgradable", "tests/logical/application.py", "tests/logical/upgrades.py")
 
 
 def upgrade(cluster, *words, code=0):
@@ -71,14 +82,6 @@ def until(cluster, line, *words, then=lambda: None):
     raise AssertionError(f"it ended with {running.returncode} before {line}:\n{checks}")
 
 
-def await_agents(cluster, hosts=None):
-    """The nodes finish or undo what a killed command has begun."""
-    def is_free(host):
-        return cluster.try_on(host, "runuser", "-u", "postgres", "--", "flock", "-n", "/var/lib/pgmahout/upgrade.lock",
-                              "echo", "free")
-    assert wait_for(lambda: all(map(is_free, hosts or cluster.names)), HANGS, 1)
-
-
 def serving(cluster):
     return set(cluster.everywhere(lambda host: cluster.sql(host, "SHOW server_version_num")[:2], cluster.servers))
 
@@ -112,6 +115,7 @@ def finish(cluster):
 def is_ordinary(cluster, old_identifier, directory):
     """After finish, with the lines of the inventory that it has named."""
     leaves_nothing_of(cluster, OLD)
+    assert has_its_wal_apart(cluster)
     cluster.configure(SETTINGS.format(NEW))
     site.second_run_changes_nothing(cluster)
     assert cluster.psql(cluster.primary(), application.ODD, "SELECT name FROM pg_available_extensions"

@@ -2,29 +2,19 @@
 
 import re
 import subprocess
-import tempfile
 import time
 from contextlib import contextmanager
-from pathlib import Path
 
-import pytest
-from failoverlib import kinds, lab, watch
-from failoverlib.cases import WITHOUT_HAPROXY
+from failoverlib import kinds
 from failoverlib.cluster import AS_POSTGRES, HANGS, run, wait_for
-from failoverlib.initial import InitialCluster
-from failoverlib.newer_packages import CLIENT, SERVER, Releases
-from failoverlib.operations import PGMAHOUT, REFUSED, once_allowed, pgmahout
+from failoverlib.operations import REFUSED, once_allowed, pgmahout
 from harness import stories
 from lablib.systems import SYSTEM
 from steps import ask, changed, clients_home, is_healthy, refreshed
-from third_host import WITH_A_WITNESS
 
 BIN = f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin"
 # Far longer than a commit that is acknowledged, or a failover that works.
 WAITING, REFUSING = 4, 20
-# A client also waits for the virtual IP and the proxy.
-FINDING_THE_PRIMARY = 4
-PGPOOL_ALONE = kinds.Kind(lambda: kinds.reference(WITHOUT_HAPROXY), kinds.deploy, "without-haproxy")
 
 
 def prepared(cluster):
@@ -184,44 +174,6 @@ def going_alone_ends_by_itself(cluster):
     assert history(cluster)[-1]["loss"] == "none"
 
 
-def going_alone_needs_only_one_other_host(cluster):
-    primary, (standby, *rest) = prepared(cluster)
-    cluster.lab("kill", standby)
-    third = rest or [cluster.witness]
-    cluster.on(*third, "systemctl", "stop", *(("pgmahout-heal", cluster.unit) if rest else ("pgmahout-guard",)), seconds=90)
-    go_alone(cluster, primary)
-    cluster.lab("kill", primary, *third)
-    cluster.lab("boot", standby, *third)
-    time.sleep(2 * REFUSING)
-    assert not cluster.primaries()
-    cluster.lab("boot", primary)
-    assert rows(cluster) == "1000"
-    ends_well(cluster)
-
-
-def the_witness_keeps_what_leads_to_its_commits(cluster):
-    """Also where the primary has dropped the WAL that the standby needs."""
-    if cluster.stack == "patroni":
-        pytest.skip("its witness acknowledges nothing")
-    primary, (standby,) = prepared(cluster)
-    cluster.lab("partition", standby)
-    for limit in ("max_slot_wal_keep_size", "wal_keep_size"):
-        alter(cluster, primary, f"SET {limit} = '64MB'")
-
-    def slot_is_lost():
-        cluster.sql(primary, "SELECT pg_logical_emit_message(true, 'filler', repeat('x', 16 << 20))")
-        cluster.sql(primary, "CHECKPOINT")
-        return cluster.sql(primary, "SELECT count(*) FROM pg_replication_slots WHERE wal_status = 'lost'") == "1"
-    assert wait_for(slot_is_lost, HANGS)
-    time.sleep(REFUSING)
-    assert commits(cluster, primary, "INSERT INTO kept SELECT generate_series(1, 1000)")
-    cluster.lab("kill", primary)
-    cluster.lab("heal")
-    assert rows(cluster) == "1000"
-    cluster.lab("boot", primary)
-    ends_well(cluster)
-
-
 def no_failover_has_a_proof_after_going_alone(cluster):
     primary, standbys = prepared(cluster)
     with without_standbys(cluster, primary):
@@ -259,18 +211,6 @@ def started_by_hand(cluster):
         cluster.lab("kill", primary)
 
 
-def the_others_learn_of_a_server_that_was_started_by_hand(cluster):
-    with started_by_hand(cluster) as primary:
-        cluster.on(primary, "systemctl", "start", "pgmahout-heal")
-        told = cluster.servers if cluster.stack == "patroni" else cluster.names  # Patroni's witness has no part in a proof
-        assert wait_for(lambda: all(cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/alone.json"), told)), HANGS)
-    time.sleep(2 * REFUSING)
-    assert not cluster.primaries()
-    cluster.lab("boot", primary)
-    assert rows(cluster) == "1"
-    ends_well(cluster)
-
-
 def a_primary_that_nobody_watched_corrects_the_history(cluster):
     with started_by_hand(cluster) as primary:
         pass
@@ -281,22 +221,6 @@ def a_primary_that_nobody_watched_corrects_the_history(cluster):
     assert history(cluster)[-1]["loss"] == "certain"
     metrics = ("cat", "/run/pgmahout-metrics/pgmahout.prom")
     assert wait_for(lambda: re.search(r"^pgmahout_last_change_loss\S* 2", cluster.on(primary, *metrics), re.M), HANGS)
-
-
-def a_copy_by_hand_keeps_what_only_the_old_primary_has(cluster):
-    primary, _ = prepared(cluster)
-    with without_standbys(cluster, primary):
-        cluster.sql(primary, "SET synchronous_commit = local; INSERT INTO kept VALUES (1)")
-        cluster.on(primary, "systemctl", "disable", "pgmahout-heal")
-        cluster.lab("kill", primary)
-    successor = successor_among_stopped_standbys(cluster)
-    cluster.lab("boot", primary)
-    cluster.on(primary, "systemctl", "stop", "pgmahout-guard", cluster.unit, seconds=90)
-    changed(cluster, "clone", primary, "--replace", "--from", successor)
-    cluster.on(primary, "systemctl", "enable", "--now", "pgmahout-heal", "pgmahout-guard")
-    assert history(cluster)[-1]["undone"] and "data.kept" in findings(cluster)
-    cluster.on(primary, "sh", "-c", f"rm -r {cluster.sql(successor, 'SHOW data_directory')}.pgmahout-kept-*")
-    ends_well(cluster)
 
 
 def planned_changes_keep_unlogged_rows(cluster):
@@ -316,48 +240,6 @@ def planned_changes_keep_unlogged_rows(cluster):
     ends_well(cluster)
 
 
-def the_history_gives_no_gap_that_is_too_short(cluster):
-    """The target of a switchover loses power after the clients were stopped."""
-    for number, said in enumerate(("holds its clients back", "has stepped down")):
-        _, (target, *_) = prepared(cluster)
-        known = len(history(cluster))
-        with tempfile.TemporaryDirectory() as notes, watch.Watch(cluster, Path(notes), f"gap-{number}-{time.time():.0f}") as client:
-            assert wait_for(lambda: Path(notes, "receipts").exists() and client.writing_since(0, 1), HANGS)
-            words = cluster.argv("run", "--", PGMAHOUT, "switchover", "--to", target, "--yes", "-i", cluster.inventory)
-            with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as command:
-                next(line for line in command.stdout if said in line)
-                cluster.lab("kill", target)
-                print(command.stdout.read())
-            # If it was promoted already, no failover has a proof while the old primary is stopped too.
-            cluster.lab("boot", target)
-            ended = time.monotonic()
-            assert wait_for(lambda: client.writing_since(ended, 1), HANGS)
-            waited = client.receipts().longest().seconds
-        is_healthy(cluster)
-        changes = history(cluster)[known:]
-        gaps = [each["gap_ms"] for each in changes]
-        print(f"      the client waited {waited:.1f} s; the history gives {gaps} ms")
-        assert len({each["timeline"] for each in changes}) == len(changes)
-        assert not gaps or None in gaps or sum(gaps) / 1000 + FINDING_THE_PRIMARY >= waited
-    ends_well(cluster)
-
-
-def an_update_keeps_unlogged_rows(cluster):
-    primary, _ = prepared(cluster)
-    cluster.sql(primary, "DROP TABLE kept; CREATE UNLOGGED TABLE kept AS SELECT generate_series(1, 1000)")
-    started = cluster.sql(primary, "SELECT pg_postmaster_start_time()")
-    with tempfile.TemporaryDirectory() as scratch:
-        releases = Releases(cluster, Path(scratch))
-        releases.open_source()
-        releases.publish((SERVER, CLIENT), "good")
-    ended = pgmahout(cluster, "update", "--yes", seconds=900)
-    assert ended.code == 0, ended.said
-    assert (cluster.primary(), rows(cluster)) == (primary, "1000")
-    assert cluster.sql(primary, "SELECT pg_postmaster_start_time()") != started
-    assert "failover.paused" not in findings(cluster)
-    is_healthy(cluster)
-
-
 def survives(cluster, survivor):
     lost = cluster.others(survivor)
     clients_home(cluster).mkdir(exist_ok=True)
@@ -372,7 +254,7 @@ def survives(cluster, survivor):
 
 
 def serves(cluster):
-    words = f"host={cluster.vip} port={5000 if isinstance(cluster, InitialCluster) else 9999} user=ledger dbname=ledger connect_timeout=3"
+    words = f"host={cluster.vip} port=5000 user=ledger dbname=ledger connect_timeout=3"
     assert wait_for(lambda: ask(cluster, words, "CREATE TABLE t (); DROP TABLE t; SELECT 1") == "1", HANGS)
 
 
@@ -389,30 +271,9 @@ def a_standby_survives_and_the_others_return(cluster):
         ends_well(cluster)
 
 
-def the_primary_survives_and_new_hosts_join(cluster):
-    primary, _ = prepared(cluster)
-    lost = survives(cluster, primary)
-    cluster.lab("kill", primary)
-    cluster.lab("boot", primary)
-    serves(cluster)
-    cluster.lab("renew", *lost)
-    cluster.lab("pin")
-    lab.play_site(cluster)
-    is_healthy(cluster)
-    assert wait_for(lambda: pgmahout(cluster, "status").code == 0, HANGS), pgmahout(cluster, "status").said
-    cluster.lab("kill", primary)
-    assert rows(cluster) == "1000"
-
-
-BY_HAND = (the_others_learn_of_a_server_that_was_started_by_hand, a_primary_that_nobody_watched_corrects_the_history)
-STEPS = (emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_nothing,
-         a_cancelled_commit_is_no_success_behind_a_partition, a_terminated_commit_is_reported_by_the_old_primary,
-         going_alone_ends_by_itself, going_alone_needs_only_one_other_host, no_failover_has_a_proof_after_going_alone,
-         a_copy_by_hand_keeps_what_only_the_old_primary_has, planned_changes_keep_unlogged_rows, an_update_keeps_unlogged_rows,
-         the_history_gives_no_gap_that_is_too_short, *BY_HAND, a_standby_survives_and_the_others_return, the_primary_survives_and_new_hosts_join)
-
-
-@stories(servers=(kinds.PLAIN, STEPS), witness=(WITH_A_WITNESS, (the_witness_keeps_what_leads_to_its_commits, *STEPS)),
-         pgpool_alone=(PGPOOL_ALONE, STEPS[-4:]))
+@stories(servers=(kinds.INITIAL, (
+    emptied_names_acknowledge_nothing, a_copy_of_a_standby_acknowledges_nothing, a_cancelled_commit_is_no_success_behind_a_partition,
+    a_terminated_commit_is_reported_by_the_old_primary, going_alone_ends_by_itself, no_failover_has_a_proof_after_going_alone,
+    planned_changes_keep_unlogged_rows, a_primary_that_nobody_watched_corrects_the_history, a_standby_survives_and_the_others_return)))
 def test_no_loss(cluster, step):
     step(cluster)

@@ -6,7 +6,7 @@ from lablib.images import CACHE_ROOT
 pytest.register_assert_rewrite("story")
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def scratch(pytestconfig):
     """Beside the caches, so that files can be linked from there."""
     folder = CACHE_ROOT / "platform"

@@ -3,7 +3,6 @@ import json
 import re
 import time
 
-from controller import COLLECTION
 from failoverlib import scenarios, trial, watch
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
 from failoverlib.initial import open_all_ports
@@ -16,8 +15,7 @@ SETTINGS = {"pgmahout_users": [{"name": "ledger", "password": LEDGER_PASSWORD}],
             "pgmahout_backup_target": "/srv/shared/backups"}
 # A new Ansible warns of two imports in community.postgresql and ansible.posix, and says how to silence that.
 WARNING = re.compile(r"^\[(?:DEPRECATION )?WARNING\](?!.*(?:module_utils\.(?:six|_text)|can be disabled)).*", re.M)
-# Exit codes of ansible-playbook and of pgmahout.
-FAILED_TASK, FAILED = 2, 5
+FAILED = 5
 
 
 class Story:
@@ -60,16 +58,10 @@ class Story:
         log = max(self.controller.file(".local/state/pgmahout").glob("*/*.log"), key=lambda path: path.stat().st_mtime)
         return " ".join((said + log.read_text("utf-8")).split()) if code else said + log.read_text("utf-8")
 
-    def play(self, *options, code=0, playbook="site.yml"):
-        said = self.type("env", "-C", COLLECTION, "ANSIBLE_VAULT_PASSWORD_FILE=/root/mine/.vault-password",
-                         "ansible-playbook", "-i", "/root/mine", playbook, *options, code=code)
-        return " ".join(said.split()) if code else said
-
-    def is_refused(self, *options, playbook="site.yml"):
-        """Returns the reason. No task has changed anything."""
-        said = self.play(*options, code=FAILED_TASK, playbook=playbook)
-        assert set(re.findall(r"changed=(\d+)", said)) == {"0"}
-        return said
+    def play(self, *options, playbook="site"):
+        """By its name in the collection, and so without our ansible.cfg."""
+        return self.type("env", "ANSIBLE_VAULT_PASSWORD_FILE=/root/mine/.vault-password", "ansible-playbook", "-i", "mine",
+                         f"pgmahout.cluster.{playbook}", *options)
 
     def builds_the_cluster(self):
         said = self.bootstrap()

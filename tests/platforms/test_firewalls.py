@@ -1,12 +1,17 @@
-"""Each host has another firewall, active before pgmahout comes, and a sudo that wants a terminal. The Ansible is that of Ubuntu 24.04."""
+"""Each host has another firewall, active before pgmahout comes, and a sudo that wants a terminal.
+
+The packages come from a signed repository that is laid out like pgdg's. The Ansible is the newest of conda-forge.
+"""
 import re
 import sys
 
+import pgdg
 import pytest
 from controller import must, new_controller
-from failoverlib import kinds, trial
+from failoverlib import kinds
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
 from lablib.lab import Lab
+from lablib.systems import SYSTEM
 from story import FAILED, Story
 
 pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
@@ -37,6 +42,13 @@ THEIRS = {UFW: f"ufw allow from {CLIENTS} to any port 5001 proto tcp comment rep
                      "protocol=tcp accept' && firewall-cmd --reload"}
 SETTINGS = {"firewall_nftables_table": "inet wall", "firewall_nftables_chain": "incoming",
             "pgmahout_client_networks": f"10.0.0.0/24, {CLIENTS}"}
+OF_PGDG = pgdg.SETTINGS | {"pgmahout_pgpool_version": SYSTEM.pgpool}
+SOURCES = "/etc/apt/sources.list.d"
+# The first host has no source of pgdg.
+THEIR_SOURCES = {
+    "postgres2": ("postgres.list", f"deb [signed-by=/etc/apt/their.asc] {pgdg.URL}/apt {pgdg.SUITE} main"),
+    "postgres3": ("pgdg.sources", f"Types: deb\nURIs: {pgdg.URL}/apt\nSuites: {pgdg.SUITE}\nComponents: main\n"
+                                  "Signed-By: /etc/apt/their.asc")}
 RULES = {UFW: "ufw status", FIREWALLD: "firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules",
          NFTABLES: "nft list table inet wall; cat /etc/nftables.d/pgmahout.nft"}
 METRICS = "import urllib.request; print(urllib.request.urlopen('http://127.0.0.1:9093/metrics').read().decode())"
@@ -89,46 +101,60 @@ def nodes_are_not_throttled(cluster):
     cluster.on(NFTABLES, "python3", "-c", knock)
 
 
-def test_firewalls(cluster, scratch):
+@pytest.fixture(scope="module")
+def story(cluster, scratch):
     cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", f"apt-get -qq update\n{SWITCH_ON[host]}", seconds=600))
     for host, words in THEIRS.items():
         cluster.on(host, "sh", "-ec", words, seconds=120)
     for host in cluster.names:
         cluster.put(host, "/etc/sudoers.d/00-hardened", b"Defaults requiretty\nDefaults:root !requiretty\n", "0440")
-    story = Story(cluster, new_controller("debian12", scratch))
-    story.controller.install()
-    story.controller.take_ansible_from_conda("2.16", "python=3.12")
-    story.has_ansible("2.16")
-    assert not story.init()
+    begun = Story(cluster, new_controller("debian12", scratch))
+    begun.controller.install()
+    begun.controller.take_ansible_from_conda("2.20", "ansible=13")
+    begun.has_ansible("2.20")
+    with pgdg.served(cluster, scratch / "pgdg") as key:
+        for host, (name, text) in THEIR_SOURCES.items():
+            cluster.put(host, "/etc/apt/their.asc", key)
+            cluster.put(host, f"{SOURCES}/{name}", f"{text}\n".encode())
+        yield begun
+
+
+@pytest.fixture(scope="module")
+def client(cluster):
+    return Client(cluster)
+
+
+def test_a_firewall_that_it_cannot_open_stops_it_before_any_change(cluster, story):
+    assert story.init("--pgdg") == ["PostgreSQL 17 with Pgpool-II 4.7 from pgdg on Debian 13 is untested"]
+    story.configure(**OF_PGDG)
     assert "Incoming traffic passes: inet wall incoming" in story.bootstrap(code=FAILED)
     assert not cluster.try_on(UFW, "dpkg-query", "-W", "postgresql-common")
 
-    story.configure(**SETTINGS)
+
+def test_the_hosts_keep_their_own_sources_and_tables(cluster, story):
+    story.configure(**OF_PGDG, **SETTINGS)
     story.builds_the_cluster()
     cluster.on(NFTABLES, "nft", "list", "table", "ip", "another_program")
-    client = Client(cluster)
-    client.is_served()
+    for host, (name, text) in THEIR_SOURCES.items():
+        assert cluster.on(host, "cat", f"{SOURCES}/{name}") == text
+    for host in cluster.names:
+        assert "\nW:" not in cluster.on(host, "apt-get", "update", "--error-on=any")
+        assert "Inst pgpool2" not in cluster.on(host, "apt-get", "--simulate", "dist-upgrade")
+
+
+def test_clients_and_nodes_get_through(cluster, story, client):
     nodes_are_not_throttled(cluster)
     alertmanagers_gossip(cluster)
-
     for host, words in ((UFW, "ufw reload"), (FIREWALLD, "firewall-cmd --reload"), (NFTABLES, "systemctl reload nftables")):
         cluster.on(host, *words.split(), seconds=120)
-    client.is_served()
-    cluster.lab("snapshot", "rebooted")  # shuts all hosts down, and boots them
-    trial.settle(cluster, "")
-    story.proves_itself()
+    story.fails_over()
     client.is_served()
 
-    # A record without the mark names rules without the priority. After that the user adds one that pgmahout has too.
-    cluster.on(FIREWALLD, "sh", "-ec", f"sed -i '/^#/d' /etc/pgmahout/firewall_rules; {THEIRS[FIREWALLD].replace('5001', '8404')}; "
-               "sed -i '/ 5001 /d' /etc/pgmahout/firewall_rules", seconds=120)
-    story.play("--tags", "firewall")
-    cluster.on(FIREWALLD, "sh", "-ec", THEIRS[FIREWALLD].replace("5001", "5000"), seconds=120)
-    story.configure(**SETTINGS | {"pgmahout_client_networks": "10.0.0.0/24"})
+
+def test_only_our_rules_go(cluster, story, client):
+    story.configure(**OF_PGDG, **SETTINGS | {"pgmahout_client_networks": "10.0.0.0/24"})
     story.play("--tags", "firewall")
     for node in cluster.nodes:
         assert not client.open_ports(node.address)
-        left = {line for line in cluster.on(node.name, "sh", "-ec", RULES[node.name]).splitlines() if CLIENTS in line}
-        ports = sorted(re.search(r"500[01]|8404", line)[0] for line in left if "pgmahout" not in line and "priority" not in line)
-        assert ports == {UFW: ["5001"], FIREWALLD: ["5000", "5001"], NFTABLES: []}[node.name] and len(ports) == len(left)
-    trial.settle(cluster, "")
+        left = [line for line in cluster.on(node.name, "sh", "-ec", RULES[node.name]).splitlines() if CLIENTS in line]
+        assert bool(left) == (node.name in THEIRS) and all("5001" in line and "pgmahout" not in line and "priority" not in line for line in left)

@@ -1,7 +1,8 @@
-"""Debian testing on the nodes and the controller: the newest PostgreSQL, cluster manager and Ansible, with sudo-rs."""
+"""Debian testing on the nodes and the controller: the newest PostgreSQL, cluster managers and Ansible, with sudo-rs."""
 import pytest
 from controller import new_controller
 from failoverlib import kinds
+from steps import played
 from story import Story
 
 pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
@@ -21,8 +22,15 @@ def test_debian_testing(cluster, scratch):
     assert "untested" not in story.builds_the_cluster()
     host = cluster.primary()
     assert cluster.sql(host, "show server_version").startswith("18.")
-    package, branch = ("patroni", "4.1.") if cluster.stack == "patroni" else ("pgpool2", "4.7.")
-    assert cluster.on(host, "dpkg-query", "-W", "-f", "${Version}", package).startswith(branch)
+    assert cluster.on(host, "dpkg-query", "-W", "-f", "${Version}", "pgpool2").startswith("4.7.")
     assert "sudo-rs" in cluster.on(host, "sudo", "--version")
     cluster.on(host, "visudo", "-c")
-    story.proves_itself()
+    story.fails_over()
+    story.backs_up()
+
+    cluster.stack, cluster.other_port = "patroni", 5000
+    story.configure(pgmahout_stack="patroni")
+    played(cluster, lambda trial: trial.fault("convert.yml", lambda: story.play("-e", "confirm=patroni", playbook="convert")), scratch)
+    assert cluster.on(host, "dpkg-query", "-W", "-f", "${Version}", "patroni").startswith("4.1.")
+    story.fails_over()
+    story.changes_nothing_more()

@@ -81,40 +81,14 @@ class Servers:
 # A container has no SMBIOS. Of /sys/class, Ansible needs the network devices.
 SHOW_SERIAL = """mkdir -p /run/class/net /run/class/dmi/id; mount --bind /sys/class/net /run/class/net
 (umask 377; echo "$0" >/run/class/dmi/id/product_serial); mount --rbind /run/class /sys/class"""
-AUTHORIZE = 'rm /root/.ssh/authorized_keys; echo "$1" >"/home/$0/.ssh/authorized_keys"; passwd -l root; passwd -l "$0"'
 
 
-class LabHosts:
-    """Each VM is a host of the lab, with a new disk at its first start."""
-
-    def __init__(self, cluster):
-        self.cluster = cluster
-        self.names = {}
-
-    def start(self, vmid, config):
-        check_it_can_boot(config)
-        name, first = config["name"], vmid not in self.names
-        assert address_in(config) == self.cluster.node(name).address
-        self.names[vmid] = name
-        self.cluster.lab("renew" if first else "boot", name)
-        self.cluster.on(name, "sh", "-ec", SHOW_SERIAL, serial_in(config))
-        if first:
-            self.cluster.on(name, "sh", "-ec", AUTHORIZE, config["ciuser"], unquote(config["sshkeys"]))
-
-    def stop(self, vmid):
-        self.cluster.lab("kill", self.names[vmid])
-
-    def destroy(self, vmid):
-        self.stop(vmid)
-        del self.names[vmid]
-
-
-class CloudHosts(LabHosts):
+class CloudHosts:
     """Each VM is a host of the lab's cloud image, which knows only what its seed says."""
 
     def __init__(self, cluster, after_first_boot):
-        super().__init__(cluster)
-        self.after_first_boot = after_first_boot
+        self.cluster, self.after_first_boot = cluster, after_first_boot
+        self.names = {}
 
     def start(self, vmid, config):
         check_it_can_boot(config)
@@ -125,3 +99,10 @@ class CloudHosts(LabHosts):
         if first:
             self.after_first_boot(name)
         self.cluster.on(name, "sh", "-ec", SHOW_SERIAL, serial_in(config))
+
+    def stop(self, vmid):
+        self.cluster.lab("kill", self.names[vmid])
+
+    def destroy(self, vmid):
+        self.stop(vmid)
+        del self.names[vmid]

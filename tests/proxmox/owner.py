@@ -32,7 +32,7 @@ class Owner:
         token = self.home / "token"
         token.touch(0o600)
         token.write_text(TOKEN, "ascii")
-        nodes = ",".join(f"{node.name}={node.address}" for node in self.cluster.nodes[:3])
+        nodes = ",".join(f"{node.name}={node.address}" for node in self.cluster.nodes)
         made = run(PGMAHOUT, "init", self.mine, "--nodes", nodes, "--vip", self.cluster.vip, "--system", system, "--proxmox",
                    "--proxmox-url", self.proxmox.url, "--proxmox-fingerprint", self.proxmox.certificates[0].fingerprint,
                    "--proxmox-token-file", token, *options)

@@ -1,4 +1,6 @@
-"""A cluster on hosts that are as cloud images are: cloud-init, netplan, unattended upgrades, sudo-rs and Rust's coreutils."""
+"""From no machines to a cluster of four. The stand-in for Proxmox starts hosts that are as cloud images are:
+cloud-init, netplan, unattended upgrades, sudo-rs and Rust's coreutils.
+"""
 import json
 import threading
 import time
@@ -17,7 +19,7 @@ from owner import PGMAHOUT, Owner, listening_in
 from stand_in import new_certificate
 from updates import LINGER, Updates
 
-pytestmark = pytest.mark.cluster(kinds.UNKNOWN)
+pytestmark = pytest.mark.cluster(kinds.Kind(lambda: kinds.addresses_only(hosts=4)))
 SETTINGS = {"pgmahout_users": [{"name": "ledger", "password": LEDGER_PASSWORD}], "pgmahout_memory_mb": 2048,
             "pgmahout_databases": [{"name": "ledger", "owner": "ledger"}], "pgmahout_pgpool_networks": "10.0.0.0/24",
             "pgmahout_pgbouncer": True}
@@ -59,23 +61,24 @@ def started(cluster, host, unit):
     return cluster.on(host, "systemctl", "show", "-P", "InvocationID", unit)
 
 
-def test_bootstrap_waits_for_the_first_unattended_upgrade(owner, cluster, updates):
+def test_the_playbook_waits_for_the_first_unattended_upgrade(owner, cluster, updates):
     updates.publish(package("libssl3t64"), "first", LINGER)
     owner.inits("debian13", "--stack", cluster.stack)
     owner.configure(**SETTINGS)
-    (owner.mine / "group_vars/postgres/monitoring.yml").unlink()
-    held = []
+    (owner.mine / "group_vars/postgres/monitoring.yml").unlink()  # two processors cannot carry four of each
+    held, log = [], owner.home / "ansible.log"
 
     def end_the_upgrade_late():
-        logs = lambda: "".join(log.read_text("utf-8") for log in owner.home.glob(".local/state/pgmahout/*/*.log"))  # noqa: E731
-        wait_for(lambda: "Look for half-installed packages" in logs(), 2 * HANGS)
+        wait_for(lambda: log.exists() and "Look for half-installed packages" in log.read_text("utf-8"), 2 * HANGS)
         time.sleep(20)
         held.extend(cluster.everywhere(lambda host: "libssl3t64" in cluster.on(host, "dpkg", "--audit")))
         updates.let_go_on()
 
     threading.Thread(target=end_the_upgrade_late, daemon=True).start()
-    owner.type(PGMAHOUT, "bootstrap", "--yes")
-    assert held == [True] * 3
+    owner.type(PGMAHOUT, "machines", "create", "--yes")
+    owner.type("env", f"ANSIBLE_LOG_PATH={log}", "ansible-playbook", "playbooks/proxmox.yml")
+    assert held == [True] * 4
+    owner.has_vms("pve1", "pve2", "pve3", "pve1")
     watch.make_tables(cluster)
     for host in cluster.names:
         assert json.loads(cluster.on(host, "sh", "-c", "cloud-init status --format json || :"))["datasource"] == "nocloud"
@@ -124,9 +127,9 @@ def test_a_reboot_makes_new_instances(owner, cluster):
     """Another name server in Proxmox gives a new instance ID. The pinned host keys must outlast that."""
     for vm in owner.proxmox.datacenter.vms.values():
         seed.write(Lab(cluster.name).seed(cluster.node(vm.config["name"])), vm.config | {"nameserver": "10.0.0.2"})
-    owner.type(PGMAHOUT, "reboot", "--yes")
-    for host in cluster.names:
-        assert len(cluster.on(host, "ls", "/var/lib/cloud/instances").split()) == 2
+    host = cluster.others(cluster.primary())[0]
+    owner.type(PGMAHOUT, "reboot", host, "--yes")
+    assert len(cluster.on(host, "ls", "/var/lib/cloud/instances").split()) == 2
 
 
 def test_a_failover_moves_the_virtual_ip_to_a_renamed_device(owner, cluster, tmp_path):
@@ -138,14 +141,18 @@ def test_a_failover_moves_the_virtual_ip_to_a_renamed_device(owner, cluster, tmp
         assert cluster.vip in cluster.on(holder, "ip", "address", "show", "dev", DEVICE)
         each.boot(each.primary)
 
-    before = cluster.primary()
     cluster.everywhere(lambda host: cluster.on(host, "sh", "-ec", OWN_NETWORK))
-    for host in cluster.others(before):
-        cluster.lab("kill", host)
-        cluster.lab("boot", host)
-        trial.settle(cluster, "")
+    cluster.lab("kill", *cluster.names)
+    cluster.lab("boot", *cluster.names)
+    trial.settle(cluster, "")
+    before = cluster.primary()
     cluster.move_address(before)
     assert wait_for(lambda: cluster.holders() == [before], HANGS)
     plays(cluster, power_loss, tmp_path)
     assert cluster.primary() != before
     assert wait_for(lambda: "a failover would work now" in run(*owner.argv(PGMAHOUT, "status")).stdout, HANGS)
+
+
+def test_the_machines_are_destroyed(owner):
+    owner.type(PGMAHOUT, "machines", "destroy", "--confirm", "pgmahout")
+    assert not owner.proxmox.datacenter.vms and not (owner.home / "known_hosts").read_text("ascii")

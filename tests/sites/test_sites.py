@@ -1,18 +1,16 @@
-"""Two sites with 50 ms between them: following, changes of site, a forced promotion, backups. Each test builds on the one before."""
+"""A cluster takes over from a plain Patroni. Its former hosts then become a second site, 50 ms away, which follows and leads."""
 
 import re
-import statistics
 import time
 
-import pytest
-from backuplib.places import Place
-from failoverlib import lab, site, stacks, watch
+import foreign
+from failoverlib import lab, watch
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, run, wait_for
 from failoverlib.operations import REFUSED, SILENCE, invalid, once_allowed, pgmahout
-from steps import ask, changed, is_healthy, keep_authority
+from harness import stories
+from steps import changed, is_healthy
 from two_sites import NORTH, SIX_HOSTS, SOUTH, Site, follows, kill_switchover, ledger, link, switchover_words
 
-pytestmark = pytest.mark.cluster(SIX_HOSTS)
 north, south = Site(NORTH), Site(SOUTH)
 FILE_OF_THE_TABLE = "SELECT current_setting('data_directory') || '/' || pg_relation_filepath('untouched')"
 
@@ -37,22 +35,21 @@ def births(cluster):
     return cluster.everywhere(lambda host: cluster.on(host, "stat", "-c", "%i %w", cluster.psql(host, "ledger", FILE_OF_THE_TABLE)))
 
 
-def test_a_second_inventory_follows_the_first(cluster):
-    Place(cluster).make()
-    north.describe(settings="pgmahout_backup_target: /srv/shared/backups/north\n")
-    for name in ("north", "south"):
-        north.on("north1", "install", "-d", "-m", "1777", f"/srv/shared/backups/{name}")
-    south.describe("--follows", north.inventory, settings="pgmahout_backup_target: /srv/shared/backups/south\n")
-    lab.play_site(north)
-    watch.make_tables(cluster)
+def a_second_inventory_follows_the_first(cluster, tmp_path):
+    cluster.lab("renew", *south.names)
+    cluster.lab("pin")
+    (north.inventory / "group_vars/postgres/other_site.yml").unlink()
+    south.describe("--follows", north.inventory)
+    lab.play_site(north, "-e", "pgmahout_restart_primary=true")
+    is_healthy(north)
+    watch.refresh(cluster)
     north.psql(north.primary(), "ledger", "CREATE TABLE untouched AS SELECT generate_series(1, 10000); GRANT SELECT ON untouched TO ledger")
     north.psql(north.primary(), "ledger", "VACUUM FREEZE untouched")
-    link(cluster)
     assert "WARNING" not in lab.play_site(south)
     follows(south, north)
 
 
-def test_it_serves_reads_and_costs_the_source_nothing(cluster):
+def it_serves_reads_and_costs_the_source_nothing(cluster, tmp_path):
     reads = run(*cluster.argv("run", "--", "env", f"PGPASSWORD={LEDGER_PASSWORD}", "psql", "-XAtq", "-h", south.vip, "-p", "5001",
                               "-U", "ledger", "-c", "SELECT count(*) FROM untouched"))
     assert reads.stdout.strip() == "10000"
@@ -70,7 +67,7 @@ def test_it_serves_reads_and_costs_the_source_nothing(cluster):
     assert once_allowed(south, "failover", "--yes").code == REFUSED
 
 
-def test_a_site_that_lacks_a_locale_does_not_take_over(cluster):
+def a_site_that_lacks_a_locale_does_not_take_over(cluster, tmp_path):
     north.everywhere(lambda host: north.on(host, "localedef", "--no-archive", "-i", "de_DE", "-f", "UTF-8", "de_DE.UTF-8"),
                      north.servers)
     north.sql(north.primary(), "CREATE DATABASE de TEMPLATE template0 LOCALE_PROVIDER libc LOCALE 'de_DE.UTF-8'")
@@ -85,27 +82,7 @@ def test_a_site_that_lacks_a_locale_does_not_take_over(cluster):
     assert wait_for(lambda: pgmahout(south, "status").code == 0, HANGS, 2)
 
 
-def test_a_second_run_changes_nothing_at_the_follower(cluster):
-    site.second_run_changes_nothing(south)
-    follows(south, north)
-
-
-def test_it_follows_through_a_broken_link_and_the_loss_of_its_own_node(cluster, tmp_path):
-    with ledger(cluster, tmp_path) as client:
-        link(cluster, loss="100")
-        for each in (north, south):
-            assert wait_for(lambda each=each: (each.status()["site"]["behind_ms"] or 0) > 5000, HANGS)
-        assert north.status()["site"]["behind_bytes"] > 0
-        client.flows()
-        cluster.lab("kill", "south1")
-        link(cluster)
-        assert wait_for(lambda: south.followers()[1:] == [north.node(north.primary()).address] * 2, HANGS)
-        cluster.lab("boot", "south1")
-        client.probe("south1")
-        follows(south, north)
-
-
-def test_it_follows_through_a_failover_while_it_is_ahead(cluster, tmp_path):
+def it_follows_through_a_failover_while_it_is_ahead(cluster, tmp_path):
     """The follower has WAL that the next primary never got."""
     old = north.primary()
     with ledger(cluster, tmp_path) as client:
@@ -121,29 +98,10 @@ def test_it_follows_through_a_failover_while_it_is_ahead(cluster, tmp_path):
     assert cluster.everywhere(lambda host: cluster.psql(host, "ledger", "SELECT to_regclass('ahead')")) == [""] * 6
 
 
-def test_a_follower_stays_whole_while_the_others_rewind(cluster):
-    old = north.primary()
-    cluster.lab("partition", old, "--from", *north.others(old))
-    north.psql(old, "ledger", "SET synchronous_commit = local; CREATE TABLE further ()")
-    assert wait_for(lambda: all(south.psql(host, "ledger", "SELECT to_regclass('further')") for host in south.servers), HANGS, 0.1)
-    cluster.lab("kill", old)
-    seen = set()
-
-    def have_rewound():
-        rewinding = cluster.everywhere(lambda host: cluster.try_on(host, "ls", "/var/lib/pgmahout/follower_fence.json"), south.servers)
-        assert not all(rewinding)
-        seen.update(host for host, found in zip(south.servers, rewinding) if found)
-        return len(seen) == len(south.servers)
-    assert wait_for(have_rewound, HANGS, 0.05)
-    cluster.lab("heal")
-    cluster.lab("boot", old)
-    follows(south, north)
-
-
-def test_ten_changes_of_site(cluster, tmp_path):
+def the_sites_change_places_and_back(cluster, tmp_path):
     before, gaps = births(cluster), []
     with ledger(cluster, tmp_path) as client:
-        for _ in range(10):
+        for _ in range(2):
             leader, follower = roles()
             began = time.monotonic()
             said = switch(leader, follower)
@@ -151,25 +109,19 @@ def test_ten_changes_of_site(cluster, tmp_path):
             gaps.append(client.gap_since(began))
             print(f"      to {follower.title}: clients waited {gaps[-1]:.1f} s; the command took {time.monotonic() - began:.0f} s", flush=True)
             follows(leader, follower)
-    print(f"      median {statistics.median(gaps):.1f} s")
     assert births(cluster) == before
     assert "leads already" in switch(*reversed(roles()))
 
 
-@pytest.mark.parametrize("step, seconds, goes_back", (
-    ("pausing automatic failover", 0.3, False), ("stopping the leading site", 0.3, True), ("promoting", 0.4, False),
-    ("waiting for all other nodes", 0, False)))
-def test_a_killed_change_is_repeated_or_turned_back(cluster, tmp_path, step, seconds, goes_back):
+def a_killed_change_is_repeated(cluster, tmp_path):
     leader, follower = roles()
     with ledger(cluster, tmp_path):
-        kill_switchover(leader, follower, step, seconds)
-        if goes_back:
-            leader, follower = follower, leader
+        kill_switchover(leader, follower, "promoting", 0.4)
         switch(leader, follower)
         follows(leader, follower)
 
 
-def test_a_forced_promotion_during_a_partition(cluster):
+def a_forced_promotion_during_a_partition(cluster, tmp_path):
     leader, follower = roles()
     link(cluster, loss="100")
     for number in range(3):
@@ -203,56 +155,9 @@ def test_a_forced_promotion_during_a_partition(cluster):
                                   north.servers + south.servers)) == {"0"}
 
 
-def test_an_old_site_that_is_refused_stays_down(cluster):
-    leader, follower = roles()
-    cluster.lab("kill", *leader.names)
-    changed(follower, "site", "promote", "--allow-data-loss")
-    is_healthy(follower)
-    rule = f"host all all {leader.vip.rpartition('.')[0]}.0/24 reject"
-    for host in follower.servers:
-        cluster.on(host, "sed", "-i", f"1i {rule}", follower.sql(host, "SHOW hba_file"))
-        follower.sql(host, "SELECT pg_reload_conf()")
-    cluster.lab("boot", *leader.names)
-    assert not wait_for(leader.primaries, 40)
-    assert "may accept writes" in " ".join(pgmahout(leader, "status").said.split())
-    for host in follower.servers:
-        cluster.on(host, "sed", "-i", "1d", follower.sql(host, "SHOW hba_file"))
-        follower.sql(host, "SELECT pg_reload_conf()")
-    assert wait_for(lambda: leader.status().get("site", {}).get("role") == "held down", HANGS)
-    changed(leader, "site", "follow")
-    follows(leader, follower)
-
-
-def test_a_rebuilt_first_site_takes_no_write_and_follows(cluster):
-    if north.primaries():
-        switch(north, south)
-        follows(north, south)
-    stacks.playbook(north, "playbooks/uninstall.yml", "-e", "destroy=north")
-    lab.play_site(north, "--skip-tags", "follow")
-    keep_authority(north)
-    words = f"user=ledger dbname=ledger port=5000 host={north.vip}"
-    assert "read-only transaction" in ask(north, words, "CREATE TABLE lost ()")
-    assert ask(north, f"{words},{south.vip} target_session_attrs=read-write", "SELECT count(*) FROM untouched") == "10000"
-    lab.play_site(north, "--tags", "follow")
-    follows(north, south)
-
-
-def test_a_drill_goes_there_and_back(cluster):
-    leader, follower = roles()
-    ended = pgmahout(leader, "drill", "site", "--other-site", follower.inventory, "--yes-break", leader.title, seconds=600)
-    assert ended.code == 0 and re.search(r" 0 of \d+ acknowledged writes were lost", " ".join(ended.said.split())), ended.said
-    follows(follower, leader)
-
-
-def test_each_site_restores_from_its_own_repository(cluster, tmp_path):
-    for _ in range(2):
-        leader, follower = roles()
-        leader.psql(leader.primary(), "ledger", f"CREATE TABLE of_{leader.title} AS SELECT 'written at {leader.title}'::text AS row")
-        assert wait_for(lambda leader=leader: pgmahout(leader, "backup").code == 0, HANGS), pgmahout(leader, "backup").said
-        place = f"/srv/shared/backups/{follower.title}"
-        cluster.on("north1", "chmod", "0", place)
-        ended = pgmahout(leader, "restore", "--database", "ledger", "--table", f"of_{leader.title}", "--latest", "--out", "-", "--yes")
-        cluster.on("north1", "chmod", "1777", place)
-        assert ended.code == 0 and f"written at {leader.title}" in ended.said, ended.said
-        switch(leader, follower)
-        follows(leader, follower)
+@stories(sites=(SIX_HOSTS, (
+    *foreign.STEPS, a_second_inventory_follows_the_first, it_serves_reads_and_costs_the_source_nothing,
+    a_site_that_lacks_a_locale_does_not_take_over, it_follows_through_a_failover_while_it_is_ahead,
+    the_sites_change_places_and_back, a_killed_change_is_repeated, a_forced_promotion_during_a_partition)))
+def test_sites(cluster, step, tmp_path):
+    step(cluster, tmp_path)

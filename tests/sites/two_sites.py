@@ -1,7 +1,6 @@
 """Two clusters in one lab, each in a network of its own, and the ledger across both."""
 
 import json
-import os
 import subprocess
 import time
 from contextlib import contextmanager
@@ -14,9 +13,8 @@ from lablib.systems import SYSTEM
 from ledgerlib import audit, writers
 
 NETWORKS = "10.0.0.0/24,10.0.1.0/24"
-# Two processors cannot carry six Prometheus. A drill logs in as the superuser.
-SETTINGS = f'pgmahout_monitoring: "off"\npgmahout_superuser_from_network: true\npgmahout_client_networks: {NETWORKS}\n'
-WITH_WITNESSES = os.environ.get("PGMAHOUT_LAB_WITNESSES") == "1"  # the last node of each site
+# Two processors cannot carry six Prometheus.
+SETTINGS = f'pgmahout_monitoring: "off"\npgmahout_client_networks: {NETWORKS}\n'
 HALF_OF_THE_ROUND_TRIP = "25"
 
 
@@ -29,8 +27,7 @@ NORTH, SOUTH = nodes_of("north", 0), nodes_of("south", 1)
 
 def placed(cluster, nodes):
     cluster.nodes, cluster.names = nodes, tuple(node.name for node in nodes)
-    cluster.ledger_options = ("--encrypted", "--interval", "0.1")
-    cluster.probe_options = ("--period", "0.1")
+    cluster.ledger_options = ("--encrypted",)
     return cluster
 
 
@@ -53,12 +50,10 @@ class Site(InitialCluster):
         Cluster.__init__(self, NAME, INVENTORY.with_name(self.title))
         placed(self, nodes)
         self.vip = nodes[0].address[:-1] + "0"
-        self.witness = nodes[-1].name if WITH_WITNESSES else ""
 
-    def describe(self, *options, settings=""):
-        options += ("--witness", self.witness) if self.witness else ()
+    def describe(self, *options):
         self.init(PGMAHOUT, "--system", SYSTEM.base, "--stack", STACK, "--vip", self.vip, "--cluster-name", self.title, *options)
-        self.write("zz_lab_settings", SETTINGS + settings)
+        self.write("zz_lab_settings", SETTINGS)
 
     def status(self):
         return pgmahout(self, "status", "--json").document()

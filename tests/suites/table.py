@@ -24,7 +24,7 @@ Table = dict[str, Suite]
 def load(root: Path) -> Table:
     rings = tomllib.loads((root / "tests/suites/suites.toml").read_text("utf-8"))
     return {name: Suite(name, ring, **{key: tuple(value) if isinstance(value, list) else value for key, value in row.items()
-                                       if key != "platform"})
+                                       if key != "platforms"})
             for ring, rows in rings.items() for name, row in rows.items()}
 
 

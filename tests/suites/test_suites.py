@@ -43,6 +43,10 @@ def test_every_test_file_is_run():
     assert files and not [file for file in left if file not in (ROOT / "CONTRIBUTING.md").read_text("utf-8")], "no ring, and no search"
 
 
+def test_a_release_fits_eight_hours():
+    assert sum(suite.minutes for suite in SUITES.values() if not suite.early) <= 8 * 60
+
+
 def test_all_that_the_manual_describes_runs_on_real_servers(pgmahout):
     """The runner fails a suite that has not shown what it claims."""
     def help_of(*words):

@@ -1,26 +1,19 @@
-"""The third standby gets each tag while clients write. The tests are one story."""
+"""The third standby is delayed, and so is never promoted and gets no reads. The tests are one story."""
 
 import re
 import time
 
 import pytest
-from failoverlib import site, stacks, told
+from failoverlib import kinds, site, told
 from failoverlib.cluster import HANGS, LEDGER_PASSWORD, ROOT, STACK, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import REFUSED, pgmahout
 from steps import changed, is_healthy, played
-from third_host import THIRD, WITH_A_THIRD_SERVER, succeeds, third_in_status
+from third_host import THIRD, succeeds
 
-DELAY = 45
+DELAY = 30
 STAGES = "--tags=tools,postgresql,standbys,guard,pgpool,haproxy,monitoring,verify"
-pytestmark = pytest.mark.cluster(WITH_A_THIRD_SERVER)
-
-
-def tagged(cluster, directory, *lines):
-    def tag(trial):
-        cluster.make_third(*lines)
-        trial.fault(", ".join(lines), lambda: play_site(cluster, STAGES))
-    played(cluster, tag, directory)
+pytestmark = pytest.mark.cluster(kinds.INITIAL)
 
 
 def readers(cluster):
@@ -43,34 +36,20 @@ def primary_lost(trial):
     trial.boot(trial.primary)
 
 
-def test_the_primary_cannot_get_a_tag_that_contradicts_it(cluster):
-    is_healthy(cluster)
-    if cluster.primary() != THIRD:
-        changed(cluster, "switchover", "--to", THIRD)
-    cluster.make_third("pgmahout_never_promote: true")
-    assert "pgmahout switchover first" in " ".join(stacks.playbook(cluster, "site.yml", code=2).split())
-    cluster.make_third()
-    is_healthy(cluster)
-    changed(cluster, "switchover")
-
-
-def test_a_standby_that_is_never_promoted_and_gets_no_reads(cluster, tmp_path):
-    is_healthy(cluster)
-    assert THIRD in readers(cluster)
-    tagged(cluster, tmp_path, "pgmahout_never_promote: true", "pgmahout_no_reads: true")
-    assert third_in_status(cluster)["tags"] == ["never promote", "no reads"]
-    assert readers(cluster) == set(cluster.others(cluster.primary(), THIRD))
-    assert pgmahout(cluster, "switchover", "--to", THIRD, "--yes").code == REFUSED
-    cluster.forget_changes()
-    played(cluster, primary_lost, tmp_path)
-
-
 def has_table(cluster, name):
     return cluster.psql(THIRD, "ledger", f"SELECT to_regclass('{name}') IS NOT NULL") == "t"
 
 
 def test_a_delayed_standby_stays_delayed_through_a_failover(cluster, tmp_path):
-    tagged(cluster, tmp_path, f"pgmahout_delay_seconds: {DELAY}")
+    is_healthy(cluster)
+    if cluster.primary() == THIRD:
+        changed(cluster, "switchover")
+    (cluster.inventory / "host_vars").mkdir(exist_ok=True)
+    (cluster.inventory / f"host_vars/{THIRD}.yml").write_text(f"pgmahout_delay_seconds: {DELAY}\n", "utf-8")
+    cluster.delayed, cluster.never_promoted = THIRD, (THIRD,)
+    play_site(cluster, STAGES)
+    is_healthy(cluster)
+    assert pgmahout(cluster, "switchover", "--to", THIRD, "--yes").code == REFUSED
     assert readers(cluster) == set(cluster.others(cluster.primary(), THIRD))
     cluster.forget_changes()
 

@@ -1,6 +1,6 @@
-"""A cluster whose third host is a witness with 512 MB, a tagged standby, or a plain one."""
+"""A cluster whose third host is a witness with 512 MB."""
 
-import re
+import time
 
 from failoverlib import kinds, stacks, told, watch
 from failoverlib.cluster import Cluster
@@ -12,34 +12,22 @@ from lablib.lab import Lab, need
 THIRD = "postgres3"
 KEPT_WAL = "/var/lib/pgmahout/witness"
 SEGMENTS = 4
+# Far longer than a failover that works.
+REFUSING_SECONDS = 25
 # A drill writes as the superuser.
 SETTINGS = kinds.BACKUPS + "pgmahout_superuser_from_network: true\n"
-KINDS = r"      pgmahout_(witness|never_promote|no_reads|delay_seconds):.*\n"
 
 
 class ThirdHostCluster(InitialCluster):
-    def __init__(self, *options):
-        super().__init__(("--vip", Cluster.vip, *options), settings=SETTINGS)
-        self.hosts = self.inventory / "hosts.yml"
-        self.read_kind()
-
-    def read_kind(self):
-        text = self.hosts.read_text()
-        self.witness = THIRD if "pgmahout_witness" in text else ""
-        self.delayed = THIRD if "pgmahout_delay_seconds" in text else ""
-        self.never_promoted = (THIRD,) if self.delayed or "pgmahout_never_promote" in text else ()
-
-    def make_third(self, *lines):
-        """In the inventory, whose last host it is."""
-        self.hosts.write_text(re.sub(KINDS, "", self.hosts.read_text()) + "".join(f"      {line}\n" for line in lines))
-        self.read_kind()
-        self.limit_memory()
+    def __init__(self):
+        super().__init__(("--vip", Cluster.vip, "--witness", THIRD), settings=SETTINGS)
+        self.witness = THIRD
 
     def limit_memory(self):
         """Returns the directory of the third host's limit."""
         lab = Lab(self.name)
         name = hosts.group_name(lab, need(lab).plan.host(THIRD))
-        trees = cgroups.limited(name, 512 << 20 if self.witness else cgroups.MEMORY_MAX)
+        trees = cgroups.limited(name, 512 << 20)
         return trees[-1] if trees else cgroups.group(name)
 
     def lab(self, verb, *words, seconds=300):
@@ -49,18 +37,13 @@ class ThirdHostCluster(InitialCluster):
         return said
 
 
-WITH_A_WITNESS = kinds.Kind(lambda: ThirdHostCluster("--witness", THIRD), kinds.deploy_with_backups, "witness")
-WITH_A_THIRD_SERVER = kinds.Kind(ThirdHostCluster, kinds.deploy_with_backups, "third-server")
+WITH_A_WITNESS = kinds.Kind(ThirdHostCluster, kinds.deploy_with_backups, "witness")
 
 
 def succeeds(cluster, *words, seconds=600):
     ended = pgmahout(cluster, *words, seconds=seconds)
     assert ended.code == 0, ended.said
     return ended
-
-
-def third_in_status(cluster):
-    return pgmahout(cluster, "status", "--json").document()["nodes"][-1]
 
 
 def join(trial):
@@ -101,3 +84,21 @@ def standby_replays_the_witness(trial):
     trial.power_off(trial.primary)
     reconnect_standby(trial)
     expect_takeover(trial)
+
+
+def a_wiped_witness_vouches_for_nothing(trial):
+    leave_standby_behind(trial)
+    trial.power_off(trial.primary)
+    trial.cluster.on(THIRD, "sh", "-ec", f"systemctl stop pgmahout-guard; rm -r {KEPT_WAL}*; systemctl start pgmahout-guard")
+    reconnect_standby(trial)
+    time.sleep(REFUSING_SECONDS)
+    assert trial.cluster.sql(trial.standbys[0], "SELECT pg_is_in_recovery()") == "t"
+    told.expect_finding(trial, "witness.not_vouching", THIRD, "no WAL")
+    trial.boot(trial.primary)
+
+
+def the_servers_are_cut_apart(trial):
+    trial.fault("only the witness reaches both", lambda: trial.cluster.lab("partition", trial.primary, "--from", trial.standbys[0]))
+    time.sleep(10)
+    trial.wait_for_writes()
+    trial.repair(trial.primary, "it ends", lambda: trial.cluster.lab("heal"))

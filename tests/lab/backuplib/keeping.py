@@ -6,18 +6,21 @@ from contextlib import ExitStack
 from backuplib.places import BackupHost, Fault, between, expect
 from backuplib.restoring import story_begins
 from backuplib.story import Story
-from failoverlib import transcripts, watch
+from failoverlib import transcripts
 from failoverlib.cluster import HANGS, ROOT, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import NOT_WELL, pgmahout
+from failoverlib.site import dry_run_finds_nothing
 
 FAILED = 5
 
 
-def is_proven_by_itself(story: Story) -> None:
+def begin_on_a_backup_host(story: Story) -> None:
     """One run of site.yml leads to a backup and a test restore."""
+    story.place = BackupHost(story.cluster)
+    story.place.configure()
     play_site(story.cluster)
-    watch.make_tables(story.cluster)
+    dry_run_finds_nothing(story.cluster)
     story_begins(story)
     expect([each["kind"] for each in story.listed()["backups"]] == ["full"], "not one full backup")
 
@@ -56,8 +59,6 @@ def keys_get_no_shell(story: Story) -> None:
     passphrase = cluster.on("postgres1", "sed", "-n", "s/^repo1-cipher-pass=//p", "/etc/pgmahout/pgbackrest.conf")
     found = cluster.try_on(keeper.NAME, "grep", "-rlsF", "-e", passphrase, "/etc", "/dev/shm", "/srv/backups")
     expect(not found, f"the passphrase lies in {found}")
-    with keeper.outages()["refusing"]:
-        expect("Start backups" in play_site(cluster, "-t", "backup"), "the nodes were left out with it")
 
 
 def crash(story: Story) -> None:

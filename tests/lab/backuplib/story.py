@@ -12,8 +12,7 @@ from pathlib import Path
 
 from backuplib.places import PLACES, Place, expect
 from failoverlib import health, kinds, watch
-from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, Cluster, Node, wait_for
-from failoverlib.lab import play_site
+from failoverlib.cluster import AS_POSTGRES, HANGS, Cluster, Node, wait_for
 from failoverlib.operations import PGMAHOUT, REFUSED, Ended, invalid, pgmahout
 from lablib import cgroups
 from lablib.lab import Lab
@@ -37,7 +36,6 @@ class Story:
         self.home = SYSTEM.home
         self.unit = cluster.unit
         self.told: list[int] = []
-        self.password = LEDGER_PASSWORD
 
     def sql(self, statement: str) -> str:
         return self.cluster.sql(self.cluster.primary(), statement)
@@ -74,26 +72,6 @@ class Story:
             yield process
             if not process.stdout.closed:
                 process.communicate()
-
-    def change_passwords(self) -> None:
-        """The cluster's own, and that of the application. The watchdog's key and the backups' passphrase stay."""
-        self.password = f"New-{time.time_ns()}"
-        (self.cluster.inventory / "group_vars/postgres/zzzz_passwords.yml").write_text(json.dumps({
-            **{f"pgmahout_{role}_password": f"{self.password}-{role}" for role in ("postgres", "replication", "pgpool")},
-            "pgmahout_users": [{"name": "ledger", "password": self.password}]}), "utf-8")
-        play_site(self.cluster)
-
-    def lets_in(self, user: str, password: str) -> bool:
-        """By the cluster manager's port."""
-        login = f"host={self.cluster.vip} port={self.cluster.port} dbname=postgres user={user} connect_timeout=10"
-        return self.cluster.try_on(self.cluster.names[0], "env", f"PGPASSWORD={password}", "psql", "-XAtw", login,
-                                   "-c", "select 1") == "1"
-
-    def lose_all_hosts(self) -> None:
-        self.cluster.lab("kill", *self.cluster.names)
-        self.cluster.lab("renew", *self.cluster.names)
-        self.cluster.lab("pin")
-        self.place.introduce()
 
     def listed(self) -> dict:
         ended = pgmahout(self.cluster, "backup", "list", "--json")

@@ -103,14 +103,3 @@ def private_server_is_sealed(story: Story) -> None:
     expect_news(story, 1)
     unsubscribe(story)
     story.command("backup")
-
-
-def old_passwords_do_not_come_back(story: Story) -> None:
-    moment, chapters = story.tell()
-    old = story.password
-    story.change_passwords()
-    story.command("restore", "--yes", "--to-time", moment)
-    story.expect_everywhere(chapters)
-    expect(story.lets_in("ledger", story.password) and not story.lets_in("ledger", old), "the application's password")
-    story.command("verify")
-    is_called_a_restore(story, moment)

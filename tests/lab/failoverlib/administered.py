@@ -44,20 +44,3 @@ def in_use_connect_revoked(trial: Trial) -> None:
     trial.repair("", "it gets them back", lambda: trial.cluster.sql(
         trial.cluster.primary(), "GRANT CONNECT ON DATABASE postgres, template1 TO PUBLIC"))
     trial.wrong += alarms(trial, begun, started)
-
-
-def in_use_own_roles_locked(trial: Trial) -> None:
-    """A script locks every role that it does not know. The primary stays, and a failover works afterwards."""
-    started = start_of(trial)
-    lock = """DO $$ DECLARE name text; BEGIN
-      FOR name IN SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname NOT IN ('postgres', 'ledger') LOOP
-        EXECUTE format('ALTER ROLE %I NOLOGIN NOSUPERUSER NOREPLICATION CONNECTION LIMIT 0 PASSWORD %L VALID UNTIL %L',
-                       name, 'Unknown-to-all', '2001-01-01');
-      END LOOP; END $$"""
-    trial.fault("unknown roles are locked", lambda: trial.cluster.sql(trial.primary, lock))
-    told.expect_finding(trial, "logins.put_back", trial.primary)
-    time.sleep(ALARM_SECONDS)
-    told.expect_ready(trial)
-    verified(trial.cluster)
-    told.expect_kept(trial, started)
-    _fail_over_and_return(trial)

@@ -24,15 +24,17 @@ def place_of(kind: str, origin: str) -> Path:
     return images.CACHE_ROOT / f"built-{CHOSEN}-{STACK}-{kind}" / origin
 
 
+def digest(*places: Path) -> str:
+    """Of all files at these places."""
+    files = [file for place in places for file in sorted([place, *place.rglob("*")])
+             if file.is_file() and file.suffix != ".pyc" and file.name not in SECRETS]
+    return hashlib.sha256(b"".join(file.read_bytes() for file in files)).hexdigest()[:12]
+
+
 def fingerprint(inventory: Path, more: Iterable[str]) -> str:
     """Of all that the disks depend on. The day counts too, because an old backup is a finding."""
-    files = [file for folder in (inventory, *(ROOT / name for name in (*BUILT_FROM, *more)))
-             for file in sorted([folder, *folder.rglob("*")])
-             if file.is_file() and file.suffix != ".pyc" and file.name not in SECRETS]
-    digest = hashlib.sha256(f"{images.ready(CHOSEN)} {date.today()}".encode())
-    for file in (*files, *sorted(ROOT.glob("build/release/pgmahout-node*.deb"))):
-        digest.update(file.read_bytes())
-    return digest.hexdigest()[:12]
+    files = digest(inventory, *(ROOT / name for name in (*BUILT_FROM, *more)), *ROOT.glob("build/release/pgmahout-node*.deb"))
+    return hashlib.sha256(f"{images.ready(CHOSEN)} {date.today()} {files}".encode()).hexdigest()[:12]
 
 
 def keep(cluster: Cluster, place: Path) -> None:

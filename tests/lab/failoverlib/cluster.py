@@ -94,7 +94,7 @@ class Cluster:
         self.stack = STACK
         self.other_port = 0
         self.ledger_options: tuple[str, ...] = ()
-        self.probe_options: tuple[str, ...] = ()
+        self.is_lightly_used = False  # the ledger's full pace takes more than one processor
         self.snapshot = "healthy"
         self.origin = ""  # a fingerprint of what it was built from
         self.hurt = False  # and not yet put back from the snapshot

@@ -44,7 +44,7 @@ at_promotion() { case $unit in
   [ -z "$1" ] || until [ "$(sql 'SHOW recovery_end_command')" = "$1" ]; do sleep 0.2; done; }
 """
 ROLES = ("primary", "standby", "other", "leader", "standbys", "all")
-KEYS = {"row", "fault", "leader", "settings", "set_up", "break", "hold", "heal", "expect"}
+KEYS = {"fault", "leader", "set_up", "break", "hold", "heal", "expect"}
 EXPECTATIONS = {"writes", "promoted", "calm", "within"}
 TO_SETTLE = 20.0  # seconds, after which who is primary does not change any more
 WORD = re.compile(r"<(primary|standby|other|leader)(\.address|\.number)?>")
@@ -62,10 +62,8 @@ class Fault:
     itself takes long."""
 
     name: str
-    row: str
     fault: str
     leader: str = ""
-    settings: str = ""
     set_up: list[dict] = field(default_factory=list)
     breaks: list[dict] = field(default_factory=list)
     hold: float = 8
@@ -170,8 +168,8 @@ def load(path: Path) -> Fault:
         if len(step) != 1 or (role not in ROLES and verb not in ("lab", "wait")):
             raise BadFile(f"{path.name}: no such step: {step}")
     promoted = expect.get("promoted")
-    return Fault(path.stem, said["row"], said["fault"], said.get("leader", ""),
-                 said.get("settings", ""), said.get("set_up", []), said["break"],
+    return Fault(path.stem, said["fault"], said.get("leader", ""),
+                 said.get("set_up", []), said["break"],
                  said.get("hold", 8), said.get("heal", []), expect.get("writes", True),
                  promoted.get(STACK) if isinstance(promoted, dict) else promoted, expect.get("calm", False), expect.get("within", 0))
 

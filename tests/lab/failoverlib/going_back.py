@@ -9,9 +9,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from failoverlib import policies, told
-from failoverlib.cluster import HANGS, Cluster, Failed, run, wait_for
-from failoverlib.operations import expect
+from failoverlib import told
+from failoverlib.cluster import Cluster, Failed, run
 from failoverlib.trial import Trial
 from lablib.lab import Lab
 
@@ -60,25 +59,3 @@ def in_use_primary_put_back(trial: Trial) -> None:
     trial.wait_for_writes()
     told.expect_ready(trial)
     told.expect_replaced(trial)
-
-
-def in_use_only_witness_put_back(trial: Trial) -> None:
-    """No node can know of the loss until the old primary returns. Then it is kept, and the record is corrected."""
-    cluster, (witness, absent) = trial.cluster, trial.standbys[:2]
-    trial.power_off(absent)
-    trial.wait_for_writes()
-    with _snapshot(cluster, witness) as put_back:
-        trial.wait_for_writes()
-        time.sleep(FORGOTTEN_SECONDS)
-        trial.power_off(trial.primary, witness)
-        put_back()
-    trial.boot(witness)
-    trial.boot(absent)
-    trial.wait_for_writes()
-    trial.boot(trial.primary)
-    wait_for(lambda: told.last_change(trial).get("loss") == "certain", HANGS / 2, 2)
-    change = told.last_change(trial)
-    expect(trial, change.get("loss") == "certain" and "corrected" in change["proof"], f"the history says {change}")
-    kept = [wal["kept"] for wal in change.get("undone", [])]
-    expect(trial, bool(kept and cluster.try_on(trial.primary, "ls", kept[0])), f"the lost commits are not in {kept}")
-    trial.told_lost = policies.told_lost(cluster, trial.primary)

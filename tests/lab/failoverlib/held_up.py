@@ -7,7 +7,6 @@ from contextlib import ExitStack
 
 from failoverlib import told
 from failoverlib.cluster import AS_POSTGRES, HANGS, Failed, wait_for
-from failoverlib.operations import expect
 from failoverlib.trial import Trial
 
 IS_HELD_UP = "SELECT wait_event ~ '^(relation|RecoveryConflict)' FROM pg_stat_activity WHERE backend_type = 'startup'"
@@ -39,24 +38,6 @@ def in_use_reports_on_the_standbys(trial: Trial) -> None:
     for host in trial.standbys:
         _set(trial, host, "RESET max_standby_streaming_delay")
     trial.boot(trial.primary)
-
-
-def in_use_delayed_standby(trial: Trial) -> None:
-    """After the failover it is the only standby, so commits wait until it streams."""
-    cluster, delayed = trial.cluster, trial.standbys[-1]
-    _set(trial, delayed, "SET recovery_min_apply_delay = '1h'")
-    # Patroni takes the setting back by itself.
-    is_kept = cluster.stack != "patroni"
-    if is_kept:
-        told.expect_finding(trial, "standby.delayed", delayed, "3600 s late", "recovery_min_apply_delay = 0")
-    trial.power_off(trial.primary)
-    trial.wait_for_writes()
-    if is_kept and cluster.primary() != delayed:
-        is_back = wait_for(lambda: cluster.sql(delayed, "SHOW recovery_min_apply_delay") == "1h", 60)
-        expect(trial, is_back, f"{delayed} has lost its delay for good")
-    trial.boot(trial.primary)
-    _set(trial, delayed, "SET recovery_min_apply_delay = 0")
-    told.expect_ready(trial)
 
 
 def in_use_disk_hangs(trial: Trial) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from backuplib.places import Place
+from backuplib.places import OnOwnHost, Place
 from failoverlib import built, lab, watch
 from failoverlib.cluster import HANGS, INVENTORY, LAB, NAME, REFERENCE, Cluster, Failed, run, wait_for
 from failoverlib.initial import InitialCluster
@@ -18,6 +18,7 @@ from failoverlib.operations import pgmahout
 from failoverlib.phases import phase
 
 BACKUPS = "pgmahout_backup_target: /srv/shared/backups\n"
+ALERTS = "pgmahout_alert_receivers: http://10.0.0.1:8099/\n"
 
 
 def deploy(cluster: Cluster) -> None:
@@ -25,6 +26,13 @@ def deploy(cluster: Cluster) -> None:
     if warnings := re.findall(r"^\[(?:DEPRECATION )?WARNING\].*", lab.play_site(cluster), re.M):
         raise Failed(f"site.yml warns on fresh hosts: {warnings}")
     watch.make_tables(cluster)
+
+
+def deploy_after_a_dry_run(cluster: Cluster) -> None:
+    lab.play_site(cluster, "--check", "--diff", "-e", json.dumps({"pgmahout_backup_target": "/mnt/backups"}))
+    if cluster.on(cluster.names[0], "sh", "-c", "ls /etc/pgmahout /usr/lib/postgresql 2>/dev/null; :"):
+        raise Failed("a dry run has left something behind")
+    deploy(cluster)
 
 
 def deploy_with_backups(cluster: Cluster) -> None:
@@ -54,6 +62,13 @@ def reference(more: str = "", hosts: int = 3) -> Cluster:
     return cluster
 
 
+def with_a_spare_host() -> Cluster:
+    """For backups, later."""
+    cluster = reference()
+    OnOwnHost(cluster)
+    return cluster
+
+
 def addresses_only(hosts: int = 3, **variables: str) -> Cluster:
     """For a test that plays a first user, who writes an inventory later."""
     cluster = Cluster(NAME, INVENTORY.with_name("hosts.yml"), hosts)
@@ -63,9 +78,8 @@ def addresses_only(hosts: int = 3, **variables: str) -> Cluster:
     return cluster
 
 
-INITIAL = Kind(lambda: InitialCluster(settings=BACKUPS), deploy_with_backups, "initial")
-PLAIN = Kind(lambda: InitialCluster(settings="pgmahout_backup_target: none\n"), deploy, "plain")
-OLDER = Kind(reference, deploy, "older")
+INITIAL = Kind(lambda: InitialCluster(settings=BACKUPS + ALERTS), deploy_with_backups, "initial")
+OLDER = Kind(with_a_spare_host, deploy_after_a_dry_run, "older")
 BARE = Kind(reference)
 UNKNOWN = Kind(addresses_only)
 
@@ -89,6 +103,17 @@ def standing(kind: Kind, keep: bool = False) -> Iterator[Cluster]:
         if not keep:
             with phase("hosts"):
                 run(LAB, "down", "--name", cluster.name)
+
+
+def after(kind: Kind, change: Callable[[Cluster], None], name: str, *reads: str) -> Kind:
+    """A cluster of that kind after this change."""
+    def make(cluster: Cluster) -> None:
+        origin, cluster.origin = cluster.origin, built.fingerprint(cluster.inventory, kind.reads)
+        provide(kind, cluster)
+        cluster.origin = origin
+        change(cluster)
+
+    return Kind(kind.describe, make, name, (*kind.reads, *reads))
 
 
 def provide(kind: Kind, cluster: Cluster) -> None:

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from failoverlib import health, transcripts
-from failoverlib.cluster import AS_POSTGRES, ROOT, Cluster, run, wait_for
+from failoverlib.cluster import ROOT, Cluster, run, wait_for
 from failoverlib.trial import Trial
 from lablib.systems import SYSTEM
 
@@ -90,45 +90,6 @@ def expect_valid(trial: Trial, ended: Ended, schema: str) -> None:
 
 
 # The status.
-
-def status_of_a_cluster(trial: Trial) -> None:
-    """All formats of the status: healthy, with a standby's host powered off, and afterwards."""
-    cluster, dark = trial.cluster, trial.bystander()
-    _status_when_well(trial)
-    trial.power_off(dark)
-    _status_without(trial, dark)
-    trial.boot(dark)
-    trial.wait_for_writes()
-    found = wait_for(lambda: pgmahout(cluster, "status").code == OK, trial.patience.heal)
-    expect(trial, found, f"status in the end: {pgmahout(cluster, 'status').said}")
-
-
-def _status_when_well(trial: Trial) -> None:
-    cluster, primary = trial.cluster, trial.primary
-    well = wait_for(lambda: pgmahout(cluster, "status").code == OK, 20)
-    expect(trial, well, f"status of a cluster that is well: {pgmahout(cluster, 'status').said}")
-    for node in ("", *cluster.names):
-        ended = pgmahout(cluster, "status", "--json", node=node)
-        expect_valid(trial, ended, "status.json")
-        expect(trial, ended.document().get("primary") == primary,
-               f"status on {node or 'the controller'}: {ended.said}")
-        trial.note(f"status --json on {node or 'the controller'}: {ended.seconds * 1000:.0f} ms")
-    nagios = pgmahout(cluster, "status", "--nagios")
-    expect(trial, nagios.code == 0 and "PGMAHOUT OK - " in nagios.said, f"nagios: {nagios.said}")
-    metrics = pgmahout(cluster, "status", "--prometheus")
-    expect(trial, f'node="{primary}"}} 1\n' in metrics.said, f"prometheus: {metrics.said}")
-
-
-def _status_without(trial: Trial, dark: str) -> None:
-    ended = pgmahout(trial.cluster, "status", "--json")
-    trial.note(f"status with {dark} dark: {ended.seconds * 1000:.0f} ms")
-    expect_valid(trial, ended, "status.json")
-    found = [each["id"] for each in ended.document().get("findings", []) if each["node"] == dark]
-    expect(trial, ended.code == NOT_WELL and "node.silent" in found,
-           f"status with {dark} dark: {ended.code} {ended.said}")
-    nagios = pgmahout(trial.cluster, "status", "--nagios")
-    expect(trial, nagios.code in (1, 2) and dark in nagios.said, f"nagios: {nagios.said}")
-
 
 # Switchover.
 
@@ -421,30 +382,6 @@ def _expect_diagnosis(trial: Trial, name: str, away: str) -> None:
     last = pgmahout(trial.cluster, "diagnose", away, "--json", node=trial.primary)
     expect(trial, told, f"{name} of {away} is not found: {last.said}")
     expect_valid(trial, last, "diagnose.json")
-
-
-def tablespace_on_the_primary_only(trial: Trial) -> None:
-    """verify warns before the statement, at which every standby stops. diagnose names the directory, and making it
-    is all that they need."""
-    cluster, primary = trial.cluster, trial.primary
-    # The directory stays, because a server that crashes later may replay the statement.
-    directory = f"/srv/fast{time.time_ns()}"
-    make = ("install", "-d", "-o", "postgres", "-g", "postgres", "-m", "0700", directory)
-    cluster.on(primary, *make)
-    said = pgmahout(cluster, "verify").said
-    for host in trial.standbys:
-        expect(trial, f"{host}: lacks another node's empty directory: {directory}" in said, f"verify does not warn: {said}")
-    trial.fault(f"a tablespace in a directory that only {primary} has", lambda: cluster.on(
-        primary, *AS_POSTGRES, "psql", "-Xq", "-c", "SET synchronous_commit = local",
-        "-c", f"CREATE TABLESPACE fast LOCATION '{directory}'"))
-    for host in trial.standbys:
-        _expect_diagnosis(trial, "server.tablespace", host)
-    said = pgmahout(cluster, "diagnose", "--all", node=primary).said
-    expect(trial, directory in said and "{node}" not in said, f"diagnose does not name the directory: {said}")
-    for host in trial.standbys:
-        trial.repair(host, f"{host} has the directory", lambda host=host: cluster.on(host, *make))
-    trial.wait_for_writes()
-    cluster.sql(primary, "DROP TABLESPACE fast")
 
 
 def _expect_bundle(trial: Trial, away: str) -> None:

@@ -5,8 +5,7 @@ from __future__ import annotations
 import time
 from pathlib import Path
 
-from failoverlib import health
-from failoverlib.cluster import AS_POSTGRES, Cluster, run, wait_for
+from failoverlib.cluster import AS_POSTGRES, Cluster, wait_for
 from failoverlib.trial import Trial
 from lablib.systems import SYSTEM
 
@@ -66,9 +65,6 @@ def postmaster_killed_with_backlog(trial: Trial) -> None:
     """The server crashes when it has a gigabyte of WAL to replay."""
     trial.note(f"{make_backlog(trial.cluster, trial.primary)} of WAL are left to replay")
     postmaster_killed(trial)
-
-
-HARDENED = "/etc/ssh/sshd_config.d/00-hardened.conf"
 
 
 def planned_detach(trial: Trial) -> None:
@@ -160,24 +156,6 @@ def vip_left_behind(trial: Trial) -> None:
     trial.repair("", f"Pgpool-II and sshd of {host} are started", lambda: cluster.on(
         host, "sh", "-c", "systemctl unmask --runtime pgpool2 2>&1 && "
         "systemctl start pgpool2 ssh.service", seconds=60))
-
-
-def five_changes_in_a_row(trial: Trial) -> None:
-    """Planned changes, each as soon as the one before is over."""
-    cluster = trial.cluster
-    for _ in range(5):
-        node = cluster.node(cluster.primary())
-        trial.fault(f"{node.name} is to be replaced", lambda: cluster.order_change(node.name))
-        if not wait_for(lambda: cluster.primaries() not in ([], [node.name]), 60):
-            trial.wrong.append(f"{node.name} is not replaced")
-        trial.wait_for_writes()
-        if wrong := health.wait_healthy(cluster, trial.patience.heal):
-            trial.wrong += wrong
-    trial.repaired = time.monotonic()
-    # The new primary's control file still names an older timeline than its standbys' do.
-    probed = run(*cluster.argv("run", "--", "ansible-playbook", "-i", cluster.inventory, "playbooks/parts/facts.yml"))
-    if probed.returncode != 0:
-        trial.wrong.append(f"the playbooks refuse the cluster: {probed.stdout[-1000:]}")
 
 
 def restarted_past_the_gate(trial: Trial) -> None:

@@ -27,10 +27,14 @@ def verified(cluster: Cluster) -> None:
         raise Failed("; ".join([f"verify ended with {ended.code}", *wrong]))
 
 
-def second_run_changes_nothing(cluster: Cluster) -> None:
+def second_run_changes_nothing(cluster: Cluster, *options: str) -> None:
     """This also holds after all hosts were rebooted."""
-    if changed := CHANGED.findall(play_site(cluster)):
+    if changed := CHANGED.findall(play_site(cluster, *options)):
         raise Failed("changed: " + ", ".join(f"{count} on {host}" for host, count in changed))
+
+
+def dry_run_finds_nothing(cluster: Cluster) -> None:
+    second_run_changes_nothing(cluster, "--check", "--diff")
 
 
 def strangers_reach_clients_ports_only(cluster: Cluster) -> None:

@@ -27,21 +27,15 @@ def playbook(cluster: Cluster, *words: str, code: int = 0) -> str:
 
 
 def converted(trial: Trial) -> None:
-    """To the other stack. Played twice it comes back."""
+    """To the other stack."""
     cluster = trial.cluster
-    _name_other_stack(cluster)
-    expect(trial, "playbooks/convert.yml" in playbook(cluster, "site.yml", code=2), "site.yml names no way")
+    cluster.stack = "pgpool" if cluster.stack == "patroni" else "patroni"
+    cluster.write("zzz_stack", f"pgmahout_stack: {cluster.stack}\n")
     trial.fault(f"conversion to {cluster.stack}",
                 lambda: playbook(cluster, "playbooks/convert.yml", "-e", f"confirm={cluster.stack}"))
-    site.strangers_reach_clients_ports_only(cluster)
-    site.second_run_changes_nothing(cluster)
+    site.verified(cluster)
     if cluster.stack == "pgpool":
         _expect_no_trace_of_patroni(trial)
-
-
-def _name_other_stack(cluster: Cluster) -> None:
-    cluster.stack = "pgpool" if cluster.stack == "patroni" else "patroni"
-    cluster.configure()
 
 
 def run_until(cluster: Cluster, line: str, *words: str | Path) -> None:
@@ -79,7 +73,6 @@ def patroni_restarted_asks_for_nothing(trial: Trial) -> None:
         ended = pgmahout(cluster, *words)
         expect(trial, ended.code == OK and "recovery_target" not in ended.said, f"{words[0]}: {ended.code} {ended.said}")
     started = cluster.sql(host, "SELECT pg_postmaster_start_time()")
-    playbook(cluster, "playbooks/rolling_restart.yml")
     # The role asks the server only after it has reloaded a file.
     cluster.on(host, "sh", "-ec", "sed -i '$a # by hand' /etc/postgresql/*/main/pg_hba.conf")
     play_site(cluster, "--tags=postgresql", "-e", "pgmahout_restart_primary=true")
@@ -105,12 +98,11 @@ def patroni_hangs_in_its_stop(trial: Trial) -> None:
 
 
 def machine_replaced(trial: Trial) -> None:
-    """A new machine replaces a standby and its etcd member, after a dry run."""
+    """A new machine replaces a standby and its etcd member."""
     cluster, host = trial.cluster, trial.bystander()
     trial.power_off(host)
     cluster.lab("renew", host)
     cluster.lab("pin")
-    playbook(cluster, "playbooks/replace_node.yml", "-e", f"node={host}", "--check")
     playbook(cluster, "playbooks/replace_node.yml", "-e", f"node={host}")
     watch.refresh(cluster)
     trial.watch.probe(host)

@@ -21,7 +21,6 @@ from lablib.lab import Lab, need
 from lablib.inventory import Host
 
 MB = 1 << 20
-BLKIO = Path("/sys/fs/cgroup/blkio")
 
 
 def _host(cluster: Cluster, name: str) -> tuple[Lab, Host]:
@@ -46,38 +45,6 @@ def in_background(step: Callable[[], object], pause: float) -> Iterator[None]:
     finally:
         ended.set()
         thread.join()
-
-
-@contextmanager
-def slow_disk(cluster: Cluster, name: str, bytes_per_second: int) -> Iterator[None]:
-    """Limits writes. Reads come from the machine's cache anyway."""
-    lab, host = _host(cluster, name)
-    number = (lab.dir(host) / "disk").stat().st_dev
-    device = f"{os.major(number)}:{os.minor(number)}"
-    if BLKIO.exists():
-        file, limit, lifted = BLKIO / "blkio.throttle.write_bps_device", str(bytes_per_second), "0"
-    else:
-        group = hosts.group(lab, host)
-        for above in (cgroups.unified(), group.parent):
-            (above / "cgroup.subtree_control").write_text("+io", encoding="ascii")
-        file, limit, lifted = group / "io.max", f"wbps={bytes_per_second}", "wbps=max"
-    file.write_text(f"{device} {limit}", encoding="ascii")
-    try:
-        yield
-    finally:
-        file.write_text(f"{device} {lifted}", encoding="ascii")
-
-
-@contextmanager
-def slow_link(cluster: Cluster, name: str, bytes_per_second: int) -> Iterator[None]:
-    """Limits what the host sends. Packets queue for up to a quarter of a second, as in a switch."""
-    device = cluster.on(name, "sh", "-c", f"ip -o addr | awk '/ {cluster.node(name).address}\\// {{print $2}}'")
-    cluster.on(name, "tc", "qdisc", "replace", "dev", device, "root", "tbf", "rate", f"{bytes_per_second}bps",
-               "burst", "128k", "latency", "250ms")
-    try:
-        yield
-    finally:
-        cluster.try_on(name, "tc", "qdisc", "del", "dev", device, "root")
 
 
 class _Pacer:

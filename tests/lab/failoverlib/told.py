@@ -40,20 +40,6 @@ def expect_finding(trial: Trial, name: str, node: str, cause: str = "", remedy: 
     return next((each["next"] for each in status.get("findings", []) if is_it(each)), "")
 
 
-def expect_gone(trial: Trial, name: str, node: str) -> None:
-    expect_status(trial, f"no more {name} {node}", lambda status: not any(
-        (each["id"], each["node"] or "") == (name, node) for each in status["findings"]))
-
-
-def expect_not_ready(trial: Trial, for_what: str, cause: str) -> None:
-    """`for_what` is "failover" or "rejoin"."""
-    def is_told(status: dict) -> bool:
-        readiness = status.get("readiness", {})
-        return readiness.get(for_what) is False and cause in readiness[f"no_{for_what}"]
-
-    expect_status(trial, f"no {for_what} would work: {cause}", is_told)
-
-
 def expect_ready(trial: Trial) -> None:
     def is_told(status: dict) -> bool:
         readiness = status.get("readiness", {})
@@ -79,10 +65,3 @@ def follow(trial: Trial, *words: str) -> None:
 def expect_replaced(trial: Trial) -> None:
     now = trial.cluster.primary()
     expect(trial, now != trial.primary, f"{now} is still primary")
-
-
-def expect_kept(trial: Trial, started: str) -> None:
-    """The first primary must still be it, and must have run since then."""
-    now = trial.cluster.primary()
-    expect(trial, now == trial.primary and trial.cluster.sql(now, "SELECT pg_postmaster_start_time()") == started,
-           f"{trial.primary} was replaced or restarted, and {now} is primary")

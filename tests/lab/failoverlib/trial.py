@@ -89,9 +89,6 @@ class Trial:
         self.broken = 0.0
         self.repaired = 0.0
         self.returning = ""
-        # Transactions that pgmahout reports as lost, in scenarios that allow a loss.
-        self.told_lost: int | None = None
-        self.lost_elsewhere = 0  # rows of the further clients
         self.given_up = (0.0, 0.0)  # a restore has taken back the rows that were acknowledged between these times
         self.wrong: list[str] = []
 
@@ -190,8 +187,7 @@ def _judge_route(trial: Trial, route: str, run_name: str, told: Receipts) -> flo
     found = _audit(trial, run_name, told)
     gap = told.longest().seconds
     trial.note(f"by {route}: gap {gap:.2f} s, {found}")
-    trial.lost_elsewhere += len(found.lost)
-    if found.lost and trial.told_lost is None:
+    if found.lost:
         trial.wrong.append(f"{len(found.lost)} rows lost that were acknowledged by {route}")
     return gap
 
@@ -200,9 +196,7 @@ def _judge(trial: Trial, name: str, run_name: str, healed: float | None, wall: f
     receipts, samples = trial.watch.receipts(), trial.watch.samples()
     found = _audit(trial, run_name, receipts)
     trial.note(f"audit: {found}")
-    if trial.told_lost is not None:
-        trial.wrong += _misjudged_loss(trial, len(found.lost), samples)
-    elif found.lost:
+    if found.lost:
         since = [receipts.acknowledged[number] - trial.faulted for number in found.lost]
         trial.wrong.append(f"{len(found.lost)} acknowledged rows lost, acknowledged "
                            f"{min(since):+.2f} to {max(since):+.2f} s from the fault")
@@ -219,19 +213,6 @@ def _judge(trial: Trial, name: str, run_name: str, healed: float | None, wall: f
     figures.lost, figures.doubled = len(found.lost), len(found.duplicates)
     figures.beside = sum(each.count for each in beside)
     return Outcome(name, figures, trial.wrong, receipts.errors)
-
-
-def _misjudged_loss(trial: Trial, lost: int, samples: writers.Samples) -> list[str]:
-    """The reported loss covers the clients' rows, the probe's rows, and one transaction in flight for each."""
-    lost += trial.lost_elsewhere
-    probed = sum(each.begun > trial.faulted for each in writers.acknowledged(samples[trial.primary])
-                 if each.ended < trial.repaired)
-    trial.note(f"{trial.told_lost} transactions told lost, {lost} rows and {probed} probes found")
-    if not lost:
-        return ["nothing was lost: this proves nothing"]
-    if lost <= (trial.told_lost or 0) <= lost + probed + 3:
-        return []
-    return [f"{trial.told_lost} told lost, and {lost} rows and at most {probed} probes are"]
 
 
 def _unheard(trial: Trial, samples: writers.Samples, healed: bool) -> list[str]:

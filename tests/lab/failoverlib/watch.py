@@ -43,11 +43,15 @@ def refresh(cluster: Cluster) -> None:
     cluster.everywhere(lambda host: cluster.put(host, INSIDE, packed))
 
 
+def _client_options(cluster: Cluster) -> tuple[str, ...]:
+    return (*cluster.ledger_options, *(("--interval", "0.1", "--reconnect", "0.3") if cluster.is_lightly_used else ()))
+
+
 @contextmanager
 def writer(cluster: Cluster, notes: Path, run_name: str, host: str, port: int, *options: str) -> Iterator[None]:
     """One more client that writes meanwhile, by another route."""
     words = cluster.argv("run", "--", LEDGER, "write", notes, "--host", host, "--port", port, "--run", run_name,
-                         *cluster.ledger_options, *options)
+                         *_client_options(cluster), *options)
     with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
                           env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD)) as process:
         try:
@@ -80,7 +84,7 @@ class Watch:
     def _start(self, verb: str, name: str) -> subprocess.Popen[bytes]:
         words = self.cluster.argv("run", "--", LEDGER, verb, self.directory / name,
                                   "--host", self._host, "--port", self._port, "--run", self.run_name,
-                                  *self.cluster.ledger_options)
+                                  *_client_options(self.cluster))
         with (self.directory / "client.log").open("ab") as log:
             return subprocess.Popen(words, stdin=subprocess.PIPE, stdout=log, stderr=log,
                                     env=dict(os.environ, LEDGER_PASSWORD=LEDGER_PASSWORD))
@@ -96,7 +100,7 @@ class Watch:
         if host == self.cluster.witness:
             return
         words = self.cluster.argv("exec", host, "--", *AS_POSTGRES, "python3", INSIDE, "probe",
-                                  host, *self.cluster.probe_options)
+                                  host, *(("--period", "0.1") if self.cluster.is_lightly_used else ()))
         with (self.directory / f"{host}.samples").open("ab") as samples:
             self._probes[host] = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=samples,
                                                   stderr=samples)

@@ -1,5 +1,4 @@
 ---
-row: F3
 fault: the primary's host can send but not receive
 leader: standby
 break:

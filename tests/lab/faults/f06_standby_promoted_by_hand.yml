@@ -1,5 +1,4 @@
 ---
-row: F6
 fault: a standby is promoted by hand, while the primary and the other standby keep running
 leader: primary
 break:

@@ -1,5 +1,4 @@
 ---
-row: F10
 fault: the old primary comes back, and loses power again while it rejoins
 leader: standby
 break:

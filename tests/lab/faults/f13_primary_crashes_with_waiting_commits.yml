@@ -1,5 +1,4 @@
 ---
-row: F13
 fault: both standbys are stopped, and the primary crashes while commits wait for them
 leader: standby
 break:

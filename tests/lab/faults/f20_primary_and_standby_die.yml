@@ -1,5 +1,4 @@
 ---
-row: F20
 fault: the primary and a standby lose power together; one host is left, without quorum
 leader: standby
 break:

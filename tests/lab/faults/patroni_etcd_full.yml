@@ -1,5 +1,4 @@
 ---
-row: ""
 fault: etcd reaches its quota and takes no more writes
 set_up:
   - all: echo ETCD_QUOTA_BACKEND_BYTES=1 >>/etc/pgmahout/etcd_first_start.env

@@ -1,5 +1,4 @@
 ---
-row: ""
 fault: etcd is stopped on two hosts for longer than a lease lasts
 break:
   - standbys: systemctl stop pgmahout-etcd

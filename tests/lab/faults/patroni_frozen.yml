@@ -1,5 +1,4 @@
 ---
-row: ""
 fault: Patroni on the primary stands still for longer than its lease, while its server writes on
 break:
   - primary: systemctl kill --kill-whom=main --signal=STOP "$unit"

@@ -1,5 +1,4 @@
 ---
-row: ""
 fault: Patroni on the primary is killed
 break:
   - primary: systemctl kill --kill-whom=main --signal=KILL "$unit"

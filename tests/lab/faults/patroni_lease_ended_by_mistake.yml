@@ -1,5 +1,4 @@
 ---
-row: ""
 fault: the lease of a healthy leader is revoked
 break:
   - standby: >-

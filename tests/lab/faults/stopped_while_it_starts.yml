@@ -2,7 +2,6 @@
 # A stop that meets a start sends SIGTERM to every process. The standby hung if its startup process
 # ended after the background writer and before a client. Here a tracer (PTRACE_SEIZE) holds the
 # startup process for a second, as a slow disk would, and the client takes two seconds to leave.
-row: ""
 fault: a standby that already serves a client is stopped before its service has finished starting
 break:
   - standby: |

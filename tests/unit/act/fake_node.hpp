@@ -274,9 +274,10 @@ class FakeNode {
     std::optional<pgmahout::model::Error> pooler_fails;  ///< how a login at PgBouncer fails
     std::size_t copies = 0;  ///< sessions of pg_basebackup and pg_rewind
     int logins = 0;
-    bool passwords_fail = false;  ///< only the local socket lets us in
-    bool crowded = false;         ///< clients hold nearly all connections
-    std::string disk_fails;       ///< why these fail
+    std::optional<int> most_logins;  ///< after these it is silent
+    bool passwords_fail = false;     ///< only the local socket lets us in
+    bool crowded = false;            ///< clients hold nearly all connections
+    std::string disk_fails;          ///< why these fail
 
     struct Session : pgmahout::ports::SqlSession {
       Session(Sql& owner, std::string node) : owner_(owner), node_(std::move(node)) {}
@@ -325,7 +326,7 @@ class FakeNode {
       if (target.port == kPgpoolPort && !sessions_end.empty())
         return std::unexpected(pgmahout::model::Error{.what = sessions_end});
       if (target.is_pooler && pooler_fails) return std::unexpected(*pooler_fails);
-      if (silent || slow[target.node]-- > 0)
+      if (silent || logins == most_logins || slow[target.node]-- > 0)
         return std::unexpected(pgmahout::model::Error{.kind = pgmahout::model::ErrorKind::no_answer,
                                                       .what = "PostgreSQL did not answer in time"});
       if (starting.contains(target.node))

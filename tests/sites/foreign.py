@@ -3,16 +3,14 @@
 import json
 import re
 
-import pytest
 from failoverlib import lab, watch
 from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, wait_for
 from failoverlib.operations import REFUSED, once_allowed, pgmahout
 from lablib.systems import SYSTEM
-from steps import changed, is_healthy
-from two_sites import NORTH, SIX_HOSTS, SOUTH, Site, has_caught_up, ledger, link
+from steps import changed
+from two_sites import NORTH, SOUTH, Site, has_caught_up, ledger, link
 
-pytestmark = pytest.mark.cluster(SIX_HOSTS)
-theirs, ours = Site(NORTH), Site(SOUTH)
+theirs, ours = Site(SOUTH), Site(NORTH)
 BINARIES = f"/usr/lib/postgresql/{SYSTEM.postgresql}/bin"
 CERTIFICATE = "/etc/ssl/certs/ssl-cert-snakeoil.pem"
 DATA = "/var/lib/postgresql/theirs"
@@ -20,14 +18,14 @@ INSTALL = f"""mkdir -p /etc/postgresql-common && echo 'create_main_cluster = fal
 apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -qy -o Dpkg::Options::=--force-confold install \\
   postgresql-{SYSTEM.postgresql} patroni python3-etcd etcd-server ssl-cert"""
 FOLLOWERS = "FROM pg_stat_replication WHERE usename <> 'replicator'"
-ETCD = f"ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\nETCD_ADVERTISE_CLIENT_URLS=http://{NORTH[0].address}:2379\n"
-RULES = ["local all all trust", "local replication all trust", "host replication replicator 10.0.0.0/24 scram-sha-256",
-         "host all all 10.0.0.0/24 scram-sha-256"]
+ETCD = f"ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\nETCD_ADVERTISE_CLIENT_URLS=http://{SOUTH[0].address}:2379\n"
+RULES = ["local all all trust", "local replication all trust", "host replication replicator 10.0.1.0/24 scram-sha-256",
+         "host all all 10.0.1.0/24 scram-sha-256"]
 
 
 def configure(node, first_rules=()):
     theirs.put(node.name, "/etc/patroni/config.yml", json.dumps({
-        "scope": "theirs", "name": node.name, "etcd3": {"hosts": f"{NORTH[0].address}:2379"},
+        "scope": "theirs", "name": node.name, "etcd3": {"hosts": f"{SOUTH[0].address}:2379"},
         "restapi": {"listen": f"{node.address}:8008", "connect_address": f"{node.address}:8008"},
         "bootstrap": {"dcs": {"synchronous_mode": True, "postgresql": {"parameters": {"max_connections": 300, "wal_keep_size": "1GB"}}},
                       "initdb": [{"encoding": "UTF8"}, {"locale": "C.UTF-8"}, "data-checksums"]},
@@ -43,14 +41,14 @@ def configure(node, first_rules=()):
 
 
 def patronictl(*words):
-    return theirs.on("north1", "patronictl", "-c", "/etc/patroni/config.yml", *words, seconds=120)
+    return theirs.on("south1", "patronictl", "-c", "/etc/patroni/config.yml", *words, seconds=120)
 
 
-def test_a_plain_patroni_is_in_use(cluster):
+def a_plain_patroni_is_in_use(cluster, tmp_path):
     theirs.everywhere(lambda host: theirs.on(host, "sh", "-ec", INSTALL, seconds=600))
-    theirs.put("north1", "/etc/default/etcd", ETCD.encode())
-    theirs.on("north1", "systemctl", "restart", "etcd")
-    for node in NORTH:
+    theirs.put("south1", "/etc/default/etcd", ETCD.encode())
+    theirs.on("south1", "systemctl", "restart", "etcd")
+    for node in SOUTH:
         configure(node)
         theirs.on(node.name, "systemctl", "restart", "patroni")
     assert wait_for(lambda: len([each for each in theirs.followers() if each]) == 2, HANGS, 1)
@@ -63,8 +61,8 @@ def test_a_plain_patroni_is_in_use(cluster):
     link(cluster)
 
 
-def test_a_new_cluster_follows_it(cluster):
-    ours.describe("--migrates-from", ",".join(node.address for node in NORTH))
+def a_new_cluster_follows_it(cluster, tmp_path):
+    ours.describe("--migrates-from", ",".join(node.address for node in SOUTH))
     assert "pgmahout_migrates_from_ca" in pgmahout(ours, "site", "admit").said
     with (ours.inventory / "group_vars/postgres/other_site.yml").open("a") as file:
         print("pgmahout_migrates_from_ca:", json.dumps("\n".join(theirs.on(host, "cat", CERTIFICATE) for host in theirs.names)), file=file)
@@ -72,14 +70,14 @@ def test_a_new_cluster_follows_it(cluster):
     assert admitted.code == 0, admitted.said
     theirs.put(theirs.primary(), "/tmp/admit.sql", admitted.said.encode())
     theirs.on(theirs.primary(), *AS_POSTGRES, "psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-f", "/tmp/admit.sql")
-    for node in NORTH:
+    for node in SOUTH:
         configure(node, re.findall(r"^--   (host .*)", admitted.said, re.M))
         theirs.on(node.name, "systemctl", "reload", "patroni")
     lab.play_site(ours)
     has_caught_up(ours, theirs.node(theirs.primary()))
 
 
-def test_it_follows_no_server_with_another_certificate(cluster):
+def it_follows_no_server_with_another_certificate(cluster, tmp_path):
     primary = theirs.primary()
 
     def present(script):
@@ -93,7 +91,7 @@ def test_it_follows_no_server_with_another_certificate(cluster):
     has_caught_up(ours, theirs.node(primary))
 
 
-def test_it_stops_where_any_standby_would_acknowledge(cluster):
+def it_stops_where_any_standby_would_acknowledge(cluster, tmp_path):
     primary = theirs.primary()
     patronictl("edit-config", "--force", "-s", "synchronous_mode_strict=true")
     for host in theirs.others(primary):
@@ -108,7 +106,7 @@ def test_it_stops_where_any_standby_would_acknowledge(cluster):
     has_caught_up(ours, theirs.node(primary))
 
 
-def test_it_takes_over_and_loses_no_row(cluster, tmp_path):
+def it_takes_over_and_loses_no_row(cluster, tmp_path):
     with ledger(cluster, tmp_path, route="list") as client:
         patronictl("switchover", "--force")
         client.flows()
@@ -124,9 +122,5 @@ def test_it_takes_over_and_loses_no_row(cluster, tmp_path):
     theirs.lab("kill", *theirs.names)
 
 
-def test_it_is_then_a_cluster_like_any_other(cluster):
-    (ours.inventory / "group_vars/postgres/other_site.yml").unlink()
-    lab.play_site(ours, "-e", "pgmahout_restart_primary=true")
-    is_healthy(ours)
-    changed(ours, "switchover")
-    is_healthy(ours)
+STEPS = (a_plain_patroni_is_in_use, a_new_cluster_follows_it, it_follows_no_server_with_another_certificate,
+         it_stops_where_any_standby_would_acknowledge, it_takes_over_and_loses_no_row)
