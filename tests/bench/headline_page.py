@@ -3,7 +3,6 @@
 import os
 import re
 import statistics
-from datetime import date
 from pathlib import Path
 
 from measure import ROOT
@@ -23,8 +22,8 @@ def table(gaps: Gaps) -> str:
     rows = [f"| {event} | {' | '.join(cell(each[event]) for each in gaps.values())} |\n" for event in events]
     processor = re.findall(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text("utf-8")) or ["an unknown processor"]
     return (f"| gap in seconds | {' | '.join(gaps)} |\n{'|---' * (len(gaps) + 1)}|\n{''.join(rows)}\n"
-            f"These are the median and the range of {len(next(iter(events.values())))} runs each. `tests/bench/headline` measured them on"
-            f" {date.today()},\nwith {os.cpu_count()} cores of {processor[0]}.\n")
+            f"These are the median and the range of {len(next(iter(events.values())))} runs each of `tests/bench/headline`,"
+            f" with {os.cpu_count()} cores of {processor[0]}.\n")
 
 
 def chart(gaps: Gaps) -> str:

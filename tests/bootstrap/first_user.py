@@ -18,7 +18,7 @@ from failoverlib.cluster import LAB, NAME, ROOT
 from failoverlib.operations import PGMAHOUT
 
 PASSWORD = "lab"  # of root on every host of the lab
-# docs/exit-codes.md
+# docs/troubleshooting.md
 OK, NOT_WELL, USAGE, REFUSED, NO_ANSWER, INTERRUPTED = 0, 1, 2, 4, 7, 8
 AS_ROOT = kinds.Kind(lambda: kinds.addresses_only(ansible_user="root"))
 # The lab tells Ansible its own key and host keys by these.

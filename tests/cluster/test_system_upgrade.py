@@ -27,7 +27,7 @@ CREATE INDEX by_icu ON words (word COLLATE "de-x-icu")"""
 FOUND_BY_INDEX = """SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off;
 SELECT count(*) FROM generate_series(33, 383) AS i WHERE EXISTS (SELECT FROM words WHERE word = chr(i) || 'a')"""
 FILES = "SELECT relname, relfilenode FROM pg_class WHERE relname ~ '^by_'"
-(UPGRADE_HOST,) = re.findall(r"```sh\n(.*?)```", (ROOT / "docs/operating-system.md").read_text("utf-8"), re.S)
+(UPGRADE_HOST,) = re.findall(r"```sh\n(.*?)```", (ROOT / "docs/updates.md").read_text("utf-8"), re.S)
 FIRST, SECOND, THIRD = "postgres1", "postgres2", "postgres3"
 
 

@@ -1,10 +1,8 @@
-"""Prints the table of platforms for docs/platforms.md, from the suites."""
+"""Prints the first rows of the table of platforms for docs/platforms.md, from the suites."""
 import tomllib
 from pathlib import Path
 
 SUITES = Path(__file__).resolve().parents[1] / "suites/suites.toml"
-COLUMNS = {"nodes": "nodes", "source": "packages", "postgresql": "PostgreSQL", "manager": "manager",
-           "ansible": "ansible-core", "also": "also"}
 
 
 def platforms():
@@ -13,9 +11,9 @@ def platforms():
 
 
 def table():
-    rows = [list(COLUMNS.values()), *([each.get(key, "") for key in COLUMNS] for each in platforms())]
-    lines = [f"| {' | '.join(row)} |" for row in rows]
-    return "\n".join([lines[0], "|---" * len(rows[0]) + "|", *lines[1:]]) + "\n"
+    rows = (f"| {each['nodes']} with {each['source']} packages: PostgreSQL {each['postgresql']}, {each['manager']}; "
+            f"ansible-core {each['ansible']} | supported | {each.get('also', '')} |\n" for each in platforms())
+    return "| what | state | notes |\n|---|---|---|\n" + "".join(rows)
 
 
 if __name__ == "__main__":

@@ -18,9 +18,13 @@ def said(*words):
     return subprocess.run(words, stdout=subprocess.PIPE, text=True, check=True).stdout
 
 
-@pytest.mark.parametrize("page, words", (("settings", "settings --markdown"), ("exit-codes", "exit-codes"), ("checks", "checks")))
+@pytest.mark.parametrize("page, words", (("settings", "settings --markdown"), ("checks", "checks")))
 def test_generated_page(pgmahout, page, words):
     assert (ROOT / f"docs/{page}.md").read_text("utf-8") == said(pgmahout, *words.split())
+
+
+def test_exit_codes(pgmahout):
+    assert said(pgmahout, "exit-codes") in (ROOT / "docs/troubleshooting.md").read_text("utf-8")
 
 
 def test_connection_strings(pgmahout):
@@ -33,7 +37,7 @@ def test_recording():
 
 
 def test_table_of_platforms():
-    assert f"\n\n{platform_table.table()}\n" in (ROOT / "docs/platforms.md").read_text("utf-8")
+    assert f"\n\n{platform_table.table()}" in (ROOT / "docs/platforms.md").read_text("utf-8")
 
 
 @pytest.mark.parametrize("stack", ("pgpool", "patroni"))

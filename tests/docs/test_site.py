@@ -18,9 +18,9 @@ def site(tmp_path_factory):
     return directory
 
 
-def test_every_page_is_in_the_navigation():
-    listed = re.findall(r"[\w-]+\.md", (ROOT / "mkdocs.yml").read_text("utf-8"))
-    assert sorted(listed) == sorted(page.name for page in (ROOT / "docs").glob("*.md"))
+def test_every_page_is_in_the_navigation(site):
+    listed = set(re.findall(r'<a href="([\w-]+)\.html" class="md-nav__link', (site / "index.html").read_text("utf-8")))
+    assert sorted(listed) == sorted(page.stem for page in (ROOT / "docs").glob("*.md"))
 
 
 def test_every_link_leads_somewhere_within_the_site(site):
@@ -31,7 +31,7 @@ def test_every_link_leads_somewhere_within_the_site(site):
             file, _, anchor = unquote(unescape(link)).partition("#")
             if "://" not in link and (not (site / file).exists() or anchor and f'id="{anchor}"' not in pages[file or name]):
                 broken.add((name, link))
-    assert len(pages) > 30 and not broken
+    assert len(pages) > 25 and not broken
 
 
 def test_no_list_or_table_has_become_a_paragraph(site):

@@ -25,7 +25,7 @@ NODES_TEXT = ",".join(f"{name}={address}" for name, address in NODES.items())
 NEEDED = ["--nodes", NODES_TEXT, "--vip", "10.0.0.180"]
 SECRETS = ("pgmahout_postgres_password", "pgmahout_replication_password", "pgmahout_pgpool_password",
            "pgmahout_watchdog_key", "pgmahout_password_key", "vault_app_password")
-# docs/exit-codes.md
+# docs/troubleshooting.md
 OK, USAGE, INVALID, REFUSED, FAILED, INCOMPLETE, INTERRUPTED = 0, 2, 3, 4, 5, 6, 8
 TIME_LIMIT = 60
 # init calls the nodes, whose addresses must lead nowhere.

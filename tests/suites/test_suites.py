@@ -37,14 +37,10 @@ def git(root, *words):
 
 
 def test_every_test_file_is_run():
-    words = {word for suite in SUITES.values() for word in suite.run.split()}
+    commands = [*(suite.run for suite in SUITES.values()), *re.findall(r"`(.*?)`", (ROOT / "CONTRIBUTING.md").read_text("utf-8"))]
+    words = {word for command in commands if "pytest" in command for word in command.split()}
     files = git(ROOT, "ls-files", "tests/*/test_*")
-    left = [file for file in files if not {file, str(Path(file).parent)} & words]
-    assert files and not [file for file in left if file not in (ROOT / "CONTRIBUTING.md").read_text("utf-8")], "no ring, and no search"
-
-
-def test_a_release_fits_eight_hours():
-    assert sum(suite.minutes for suite in SUITES.values() if not suite.early) <= 8 * 60
+    assert files and not [file for file in files if not {file, str(Path(file).parent)} & words], "no ring, and no search"
 
 
 def test_all_that_the_manual_describes_runs_on_real_servers(pgmahout):

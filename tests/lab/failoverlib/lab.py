@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from subprocess import CompletedProcess
 
@@ -38,21 +36,6 @@ def play_site(cluster: Cluster, *options: str) -> str:
         raise Failed("; ".join([f"site.yml ended with {done.returncode}",
                                 *FATAL.findall(done.stdout)]))
     return done.stdout
-
-
-@contextmanager
-def settings(cluster: Cluster, more: str) -> Iterator[None]:
-    """The cluster under other settings of the inventory, and as it was before in the end."""
-    if not more:
-        yield
-        return
-    cluster.configure(more)
-    try:
-        play_site(cluster, "-e", "pgmahout_restart_primary=true")
-        yield
-    finally:
-        cluster.configure()
-        put_back(cluster)
 
 
 @phase("snapshot")

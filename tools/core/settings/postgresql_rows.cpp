@@ -205,9 +205,9 @@ constexpr std::array kLimitRows{
                                t.cluster->postgresql.archive_size = std::move(v);
                              }},
             .default_text = "auto",
-            .doc = "Maximum size of each node's WAL archive, which serves rejoining nodes and is "
-                   "not a backup. auto: a twentieth of the smallest server's disk, and at least "
-                   "1GB. WAL that the backups still lack does not count."},
+            .doc = "Maximum size of each node's WAL archive, which serves rejoining nodes. WAL "
+                   "that waits for the backups lies there too, but does not count. auto: a "
+                   "twentieth of the smallest server's disk, and at least 1GB."},
     Setting{.key = "pgmahout_max_slot_wal_keep_size",
             .scope = Scope::cluster,
             .type = TextType{&form::kWalSize,
