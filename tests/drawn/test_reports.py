@@ -152,6 +152,8 @@ def test_primary_whose_wal_is_deleted_keeps_every_commit(cluster, tmp_path):
     def wal_is_deleted(trial):
         folder = f"{objects.data_directory(cluster, trial.primary)}/pg_wal"
         heals_by_itself(trial, Fault(f"empty {folder}", on(trial, [trial.primary], f"find {folder} -mindepth 1 -delete")))
+        # The record has kept every failover back until then.
+        expect(trial, wait_for(lambda: "standbys have all commits again" in str(cluster.journal(trial.primary)), 30), "nobody was told")
         # Commits wait for a new copy of a standby, which takes about that minute.
         trial.wrong[:] = [each for each in trial.wrong if not each.startswith("serving")]
 

@@ -22,11 +22,13 @@ constexpr ports::Duration kAloneInterval{1000};
 constexpr ports::Duration kAloneTimeout{3000};
 
 // A stranger in a node's slot keeps that node out, and lets the WAL go that it needs.
+// Only its replay shows that a standby has got WAL and not zeros. A witness reports none.
 constexpr const char* kAskCommits = R"(
   SELECT pg_is_in_recovery(), (SELECT system_identifier FROM pg_control_system()),
          current_setting('synchronous_standby_names'), current_setting($1, true) = 'on',
          CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() END,
-         (SELECT flush_lsn FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')
+         (SELECT least(flush_lsn, replay_lsn) FROM pg_stat_replication
+           WHERE sync_state IN ('sync', 'quorum')
            ORDER BY 1 DESC NULLS LAST OFFSET $2::int - 1 LIMIT 1),
          pg_last_wal_replay_lsn(),
          (SELECT count(pg_terminate_backend(pid))

@@ -4,6 +4,7 @@
 
 #include "decide/status/evidence.hpp"
 #include "model/json.hpp"
+#include "node/act/alone/go_alone.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/rejoin/rejoin_state.hpp"
 #include "node/act/self_check/gather_evidence.hpp"
@@ -59,6 +60,12 @@ void DamageWatch::note_lacking_files() {
 void DamageWatch::leave_lost_wal_behind() const {
   context_.log.error("the server has lost its latest WAL: it writes a checkpoint to a new file");
   Journal(context_, "ladder").note({{"damage", "its server has lost its latest WAL"}});
+  // The standbys acknowledge zeros in their place, so no failover may count on them.
+  const auto told = announce_alone(
+      context_,
+      read_alone(context_).value_or(
+          Alone{.node = context_.self.name, .since = ports::timestamp(context_.deadline.clock())}));
+  if (!told) context_.log.error("the others cannot be told: {}", to_string(told.error()));
   const std::array<ports::Query, 2> queries{{{"SELECT pg_switch_wal()", {}}, {"CHECKPOINT", {}}}};
   const auto done = context_.sql.run(local_superuser(context_), queries,
                                      context_.deadline.within(kRescueCheckpointTimeout));
