@@ -90,7 +90,6 @@ def test_a_client_of_an_address_that_has_left_is_gone(alone):
         assert address in objection(alone, narrower)
         run("ip", "address", "del", f"{address}/32", "dev", "lo")
         try:
-            alone.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'ann'")
             assert address in run("ss", "-Htn", "state", "established").stdout
             assert not objection(alone, narrower)
         finally:
