@@ -82,6 +82,22 @@ def test_a_leak_locks_out_neither_us_nor_other_roles(cluster):
         status_forgets(cluster, "the role ledger holds")
 
 
+def test_a_pgpool_that_is_full_without_clients_is_restarted(cluster):
+    """Its processes stand still, as they do when they wait for a host that has hung and booted."""
+    def pgpool():
+        return cluster.on(host, "systemctl", "show", "-P", "MainPID", "pgpool2")
+
+    roles(cluster)
+    host = cluster.others(cluster.leader())[0]
+    before = pgpool()
+    words = f"{at(cluster, 9999)} host={cluster.node(host).address} password={LEDGER_PASSWORD}"
+    with meanwhile(cluster.argv("run", "--", sys.executable, "-c", LEAK, words)) as client:
+        assert client.stdout.readline()
+        cluster.on(host, "sh", "-c", f"kill -STOP $(pgrep -P {before} -f ledger)")
+    assert wait_for(lambda: pgpool() not in (before, "0"), HANGS / 2, 2)
+    is_healthy(cluster)
+
+
 def test_a_removed_socket_and_an_emptied_file_of_pgbouncer_come_back(cluster):
     primary, *_ = roles(cluster)
     before = postmasters(cluster)

@@ -25,6 +25,8 @@ def deploy(cluster: Cluster) -> None:
     """site.yml on bare hosts, and the ledger's tables."""
     if warnings := re.findall(r"^\[(?:DEPRECATION )?WARNING\].*", lab.play_site(cluster), re.M):
         raise Failed(f"site.yml warns on fresh hosts: {warnings}")
+    if repairs := [entry for host in cluster.names for entry in cluster.journal(host) if {"restart", "reload"} & entry.keys()]:
+        raise Failed(f"a repair has got in the way of site.yml: {repairs}")
     watch.make_tables(cluster)
 
 
