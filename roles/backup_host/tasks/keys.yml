@@ -33,6 +33,8 @@
     block: "{{ __backup_host_authorized | join('\n') }}"
     create: true
     mode: "0644"
+  vars:
+    ansible_remote_tmp: /tmp # Ansible warns when it makes one in a fresh home
 
 - name: Find this host's source address towards the nodes
   ansible.builtin.command:

@@ -36,6 +36,8 @@
         line: include "{{ __firewall_nftables_file }}"
         insertafter: EOF
         validate: nft -c -f %s
+      vars:
+        ansible_remote_tmp: /tmp # Ansible warns when it makes one in a fresh home
 
     # A reload of nftables.service would empty the tables of other programs.
     - name: Load our rules
