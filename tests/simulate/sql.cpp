@@ -153,6 +153,10 @@ constexpr std::array kStatements{
     // A copy takes no time.
     Statement{"application_name IN ($2, $3)", no_rows},
     Statement{"pg_current_wal_flush_lsn", wal_and_slot},
+    Statement{"SELECT pg_current_wal_insert_lsn()",
+              [](Session& session, const ports::Query&) -> model::Result<Rows> {
+                return one(to_string(session.server().end));
+              }},
     Statement{"pg_wal_replay_resume", resume_replay},
     // No reader holds up a replay, every role waits for standbys, and no login is put back.
     Statement{"pg_terminate_backend", no_rows},

@@ -273,6 +273,7 @@ class FakeNode {
     int states_asked = 0;                        ///< how often the whole state was read
     std::optional<pgmahout::model::Error> pooler_fails;  ///< how a login at PgBouncer fails
     std::size_t copies = 0;  ///< sessions of pg_basebackup and pg_rewind
+    std::string reserved;    ///< the end of the WAL that is being inserted
     int logins = 0;
     std::optional<int> most_logins;  ///< after these it is silent
     bool passwords_fail = false;     ///< only the local socket lets us in
@@ -308,6 +309,8 @@ class FakeNode {
           rows.rows.push_back({owner_.crowded ? "t" : "f"});
         else if (query.text.contains("(pg_stat_file($1, true)).size"))
           rows.rows.push_back({owner_.hanging.contains(node_) ? "f" : "t"});
+        else if (query.text == "SELECT pg_current_wal_insert_lsn()")
+          rows.rows.push_back({owner_.reserved});
         else if (query.text.starts_with("SHOW"))
           rows.rows.push_back({owner_.names});
         else
