@@ -204,7 +204,7 @@ def test_the_backups_of_the_former_passphrase_stay_as_long_as_they_may(cluster):
     fill(cluster, "postgres2", "/mnt/small", 60)  # less than a fifth
     assert not is_gone(15)
     fill(cluster, "postgres2", "/mnt/small", 40)  # less than an eighth
-    assert is_gone(HANGS) and wait_for(lambda: "deleted for lack of disk space" in status(cluster), HANGS)
+    assert is_gone(HANGS) and wait_for(lambda: "postgres2: former backups were deleted for lack of disk space" in status(cluster), HANGS)
 
 
 @contextmanager

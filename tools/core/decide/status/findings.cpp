@@ -844,18 +844,24 @@ void add_backup_note(const model::Node& node, const BackupNote& note, Findings& 
 
 void add_shortened(const Evidence& evidence, Findings& findings) {
   constexpr std::int64_t kSecondsOfDay = 86400;
-  const auto* node = evidence.cluster.repository_node();
-  const auto* report = node == nullptr ? nullptr : evidence.report(*node);
-  if (report == nullptr || !report->backup) return;
-  const auto& note = *report->backup;
-  const auto age =
-      model::parse_moment(note.now).value_or(0) - model::parse_moment(note.shortened).value_or(0);
-  if (note.shortened.empty() || age > evidence.cluster.backup.keep_days * kSecondsOfDay) return;
-  auto& finding = findings.add(
-      "backup.shortened", node->name,
-      "backups were deleted for lack of disk space on " + note.shortened + "; " +
-          (note.since.empty() ? "none is left" : "a restore can go back to " + note.since));
-  if (age > kSecondsOfDay && !note.since.empty()) finding.severity = Severity::note;
+  for (const auto& node : evidence.cluster.nodes) {
+    const auto* report = evidence.report(node);
+    if (report == nullptr || !report->backup) continue;
+    const auto& note = *report->backup;
+    const auto age =
+        model::parse_moment(note.now).value_or(0) - model::parse_moment(note.shortened).value_or(0);
+    if (note.shortened.empty() || age > evidence.cluster.backup.keep_days * kSecondsOfDay) continue;
+    const std::string what = "backups were deleted for lack of disk space on " + note.shortened;
+    if (&node != evidence.cluster.repository_node()) {
+      findings.add("backup.shortened", node.name, "former " + what).severity = Severity::note;
+      continue;
+    }
+    auto& finding =
+        findings.add("backup.shortened", node.name,
+                     what + (note.since.empty() ? "; none is left"
+                                                : "; a restore can go back to " + note.since));
+    if (age > kSecondsOfDay && !note.since.empty()) finding.severity = Severity::note;
+  }
 }
 
 model::Finding with_second_named(model::Finding finding) {
