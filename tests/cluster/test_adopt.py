@@ -88,7 +88,7 @@ CHANGED = {"archive_command", "archive_mode", "cluster_name", "listen_addresses"
            "tcp_keepalives_idle", "tcp_keepalives_interval", "tcp_user_timeout", "wal_log_hints",
            "wal_receiver_status_interval", "wal_receiver_timeout", "wal_retrieve_retry_interval", "wal_sender_timeout",
            "primary_conninfo", "primary_slot_name", "shared_preload_libraries", "wal_compression", "archive_timeout",
-           "pg_stat_statements.track_utility", *OF_TLS}
+           "pg_stat_statements.track_utility", "superuser_reserved_connections", *OF_TLS}
 
 
 class Adoption:
