@@ -52,11 +52,6 @@ def join(trial):
     watch.refresh(trial.cluster)
 
 
-def witness_gives_way(trial):
-    trial.cluster.make_third()
-    join(trial)
-
-
 def leave_standby_behind(trial):
     """Only the witness confirms the ledger's rows meanwhile."""
     cluster, standby = trial.cluster, trial.standbys[0]

@@ -6,7 +6,7 @@ from contextlib import ExitStack
 from backuplib.places import BackupHost, Fault, between, expect
 from backuplib.restoring import story_begins
 from backuplib.story import Story
-from failoverlib import transcripts
+from failoverlib import transcripts, watch
 from failoverlib.cluster import HANGS, ROOT, run, wait_for
 from failoverlib.lab import play_site
 from failoverlib.operations import NOT_WELL, pgmahout
@@ -15,14 +15,19 @@ from failoverlib.site import dry_run_finds_nothing
 FAILED = 5
 
 
-def begin_on_a_backup_host(story: Story) -> None:
+def is_proven_by_itself(story: Story) -> None:
     """One run of site.yml leads to a backup and a test restore."""
-    story.place = BackupHost(story.cluster)
-    story.place.configure()
     play_site(story.cluster)
-    dry_run_finds_nothing(story.cluster)
+    watch.make_tables(story.cluster)
     story_begins(story)
     expect([each["kind"] for each in story.listed()["backups"]] == ["full"], "not one full backup")
+
+
+def begin_on_a_backup_host(story: Story) -> None:
+    story.place = BackupHost(story.cluster)
+    story.place.configure()
+    is_proven_by_itself(story)
+    dry_run_finds_nothing(story.cluster)
 
 
 def page_is_true(story: Story) -> None:

@@ -81,6 +81,7 @@ def addresses_only(hosts: int = 3, **variables: str) -> Cluster:
 
 
 INITIAL = Kind(lambda: InitialCluster(settings=BACKUPS + ALERTS), deploy_with_backups, "initial")
+PLAIN = Kind(lambda: InitialCluster(settings="pgmahout_backup_target: none\n"), deploy, "plain")
 OLDER = Kind(with_a_spare_host, deploy_after_a_dry_run, "older")
 BARE = Kind(reference)
 UNKNOWN = Kind(addresses_only)

@@ -28,8 +28,7 @@ inline constexpr auto kRuleBook = std::to_array<DiagnosisRule>({
     // Machines.
     {"disk.full", "disk.full", model::Severity::critical, "a disk of {node} is full",
      "less than 3 % is free on the filesystem of the data or the WAL; status and the repairs act "
-     "at "
-     "256 KiB",
+     "at 256 KiB",
      "PostgreSQL stops when it cannot write WAL, and does not start again",
      "free disk space on {node}, but never in pg_wal; if its PostgreSQL then stays down, start it "
      "with systemctl"},
