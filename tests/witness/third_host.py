@@ -2,7 +2,7 @@
 
 import time
 
-from failoverlib import kinds, stacks, told, watch
+from failoverlib import kinds, told
 from failoverlib.cluster import Cluster
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
@@ -44,12 +44,6 @@ def succeeds(cluster, *words, seconds=600):
     ended = pgmahout(cluster, *words, seconds=seconds)
     assert ended.code == 0, ended.said
     return ended
-
-
-def join(trial):
-    """The third host joins as what the inventory says now."""
-    trial.fault("add_node.yml", lambda: stacks.playbook(trial.cluster, "playbooks/add_node.yml", "-e", f"node={THIRD}"))
-    watch.refresh(trial.cluster)
 
 
 def leave_standby_behind(trial):
