@@ -12,7 +12,7 @@ from failoverlib.cluster import ROOT
 from failoverlib.operations import OK, Ended, expect, expect_valid, pgmahout
 from failoverlib.trial import Scenario, Trial
 
-ROUNDS = 2
+ROUNDS = 3
 PAGES = ROOT / "build/test-logs"
 # How far the gaps that two ledgers measure may differ. Each client logs in by itself after a failover, and on busy
 # cores one is done up to half a second later. The median of the rounds is compared, because a login that hangs in
