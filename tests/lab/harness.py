@@ -109,7 +109,7 @@ def pytest_runtest_protocol(item):
 
 
 def pytest_terminal_summary(terminalreporter):
-    for name in sorted(shown.ALL):
+    for name in sorted(set(shown.ALL)):
         terminalreporter.write_line(f"shown: {name}")
     if all_seconds:
         terminalreporter.write_line(f"seconds: {in_words(all_seconds)}")

@@ -37,7 +37,7 @@ def fingerprint(inventory: Path, more: Iterable[str]) -> str:
     return hashlib.sha256(f"{images.ready(CHOSEN)} {date.today()} {files}".encode()).hexdigest()[:12]
 
 
-def keep(cluster: Cluster, place: Path) -> None:
+def keep(cluster: Cluster, place: Path, made_by: Iterable[str]) -> None:
     """The lab's snapshot takes the place of an older cluster of that kind."""
     root = Lab(cluster.name).root
     shutil.rmtree(place.parent, ignore_errors=True)
@@ -47,6 +47,7 @@ def keep(cluster: Cluster, place: Path) -> None:
     for name in KEYS:
         shutil.copy2(root / name, partial)
     shutil.copytree(cluster.inventory, partial / "inventory")
+    (partial / "shown").write_text("\n".join(made_by), "utf-8")
     partial.rename(place)
 
 

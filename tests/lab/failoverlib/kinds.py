@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from backuplib.places import OnOwnHost, Place
-from failoverlib import built, lab, watch
+from failoverlib import built, lab, shown, watch
 from failoverlib.cluster import HANGS, INVENTORY, LAB, NAME, REFERENCE, Cluster, Failed, run, wait_for
 from failoverlib.initial import InitialCluster
 from failoverlib.operations import pgmahout
@@ -120,20 +120,18 @@ def after(kind: Kind, change: Callable[[Cluster], None], name: str, *reads: str)
 
 
 def provide(kind: Kind, cluster: Cluster) -> None:
-    """Bare hosts become that cluster: from the cache, if the same files have built one today."""
+    """Bare hosts become that cluster: from the cache, if the same files have built one today, which has shown the same."""
     place = built.place_of(kind.name, cluster.origin)
     if place.exists():
         built.fetch(cluster, place)
+        shown.ALL.extend((place / "shown").read_text("utf-8").splitlines())
         lab.put_back(cluster)
         return
     try:
+        earlier = len(shown.ALL)
         kind.make(cluster)
-        keep_as(kind, cluster)
+        lab.take(cluster)
+        built.keep(cluster, place, shown.ALL[earlier:])
     except Exception:
         lab.keep_logs(cluster, kind.name)
         raise
-
-
-def keep_as(kind: Kind, cluster: Cluster) -> None:
-    lab.take(cluster)
-    built.keep(cluster, built.place_of(kind.name, cluster.origin))

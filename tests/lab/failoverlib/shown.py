@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import takewhile
 from pathlib import PurePath
 
-ALL: set[str] = set()
+ALL: list[str] = []
 PROGRAMS = ("pgmahout", "ansible-playbook", "vagrant")
 
 
@@ -17,9 +17,9 @@ def note_success(argv: Sequence[str]) -> None:
     if at is None or {"--dry-run", "--check", "--help"} & set(argv):
         return
     if names[at] == "ansible-playbook":
-        ALL.update(name for name in names[at:] if name.endswith(".yml") and name != "hosts.yml")
+        ALL.extend(name for name in names[at:] if name.endswith(".yml") and name != "hosts.yml")
     else:
-        ALL.add(" ".join(takewhile(lambda name: not name.startswith("-"), names[at:at + 3])))
+        ALL.append(" ".join(takewhile(lambda name: not name.startswith("-"), names[at:at + 3])))
 
 
 def note_cluster(description: dict) -> None:
@@ -37,4 +37,4 @@ def note_cluster(description: dict) -> None:
              "a list of hosts": not description["vip"] and not entrance.get("address"),
              "a second site": "other_site" in description,
              "an adopted server": description.get("adopt")}
-    ALL.update(name for name, holds in kinds.items() if holds)
+    ALL.extend(name for name, holds in kinds.items() if holds)
