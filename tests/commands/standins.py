@@ -89,6 +89,12 @@ def ways_of(folder):
     return {"result": {"ways": []}}
 
 
+def wait_while(file):
+    until = time.monotonic() + 30
+    while file.exists() and time.monotonic() < until:
+        time.sleep(0.05)
+
+
 def answer(folder, port):
     """One question, on standard input, to the agent behind that port."""
     name = NODES[(folder / "ports").read_text(encoding="utf-8").split().index(port)]
@@ -115,6 +121,7 @@ def answer(folder, port):
         return {"result": {"last_commit": ""}}
     with open(folder / "orders", "a", encoding="utf-8") as orders:
         orders.write(f"{question['operation']} {question.get('from')} {question.get('to')}\n")
+    wait_while(folder / "slow")
     to = (folder / "instead").read_text(encoding="utf-8") if (folder / "instead").exists() else question.get("to")
     (folder / "primary").write_text(to or primary, encoding="utf-8")
     return {"result": {"primary": to}}

@@ -228,6 +228,28 @@ def test_switchover_to_another_node_than_the_named_one_is_no_success(pgmahout, n
     expect_end((done.returncode, done.stdout), INCOMPLETE, "n3 is primary now, because n2 could not take over")
 
 
+def test_ctrl_c_is_not_told_as_a_node_that_is_too_slow(pgmahout, nodes):
+    (nodes.folder / "slow").touch()
+    person = Person(pgmahout, "switchover", "--to", "n2", "-i", nodes.inventory, "--yes")
+    for _ in range(300):
+        if not (nodes.folder / "orders").read_text("utf-8"):
+            person.read(seconds=0.1)
+    os.kill(person.process, signal.SIGINT)
+    person.expect_end(INTERRUPTED, "interrupted before the command had finished")
+    (nodes.folder / "slow").unlink()
+
+
+@pytest.mark.parametrize("place, is_read", ((".", False), ("playbooks/parts", True)))
+def test_group_vars_are_read_where_the_plays_see_them(pgmahout, tmp_path, place, is_read):
+    for name in ("site.yml", "roles"):
+        (tmp_path / name).symlink_to(ROOT / name)
+    for file, text in {f"{place}/group_vars/postgres.yml": "pgmahout_cluster_name: zoo\n", "inventory/hosts.yml": INVENTORY}.items():
+        (tmp_path / file).parent.mkdir(parents=True)
+        (tmp_path / file).write_text(text, encoding="utf-8")
+    code, said = run(pgmahout, "inventory", "-i", "inventory", cwd=tmp_path)
+    assert (code, '"zoo"' in said) == (OK, is_read)
+
+
 def test_name_of_another_cluster_breaks_nothing(pgmahout, nodes):
     person = Person(pgmahout, "drill", "crash", "-i", nodes.inventory)
     person.answer("Type the cluster's name to continue: ", b"zoo\n")
