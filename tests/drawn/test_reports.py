@@ -98,7 +98,9 @@ def test_locked_catalog_prevents_no_failover(cluster, tmp_path):
 
 
 def test_primary_that_nobody_confirms_steps_down(cluster, tmp_path):
+    """It has the virtual IP too, and must give that up although it cannot see that the others do better."""
     def large_packets_vanish(trial):
+        cluster.move_address(trial.primary)
         heals_by_itself(trial, faults.dropped(cluster, [trial.primary], cluster.others(trial.primary), "drop large packets"))
         told.expect_replaced(trial)
 

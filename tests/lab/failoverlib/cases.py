@@ -41,7 +41,6 @@ EACH_COMMIT = (
 # One or two of each kind of fault. Each stack plays those that apply to it, on what `init` writes.
 CHOSEN = (
     Case(judge.drawn(167), called="drawn_167"),  # the primary's HAProxy is stopped
-    Case(scenarios.postmaster_killed_with_backlog),
     Case(scenarios.power_loss_primary_in_mid_answer, "standby"),
     Case(scenarios.partition_primary, "standby"),
     Case(scenarios.postmaster_frozen),
@@ -69,7 +68,8 @@ CHOSEN = (
     Case(stacks.patroni_hangs_in_its_stop),
     Case(stacks.patroni_restarted_asks_for_nothing),
     *from_files("patroni_etcd_without_quorum", "patroni_etcd_full", "patroni_frozen", "patroni_killed",
-                "patroni_lease_ended_by_mistake"))
+                "patroni_lease_ended_by_mistake"),
+    Case(scenarios.postmaster_killed_with_backlog))  # last, because each later rewind would copy its WAL
 
 # These run with Pgpool-II alone, on the reference inventory. The last two break a guarantee, to prove that the checks notice.
 OF_THE_REFERENCE = (

@@ -76,6 +76,23 @@ TEST_CASE("a new primary that is slow to answer counts, and the history has it")
   CHECK(node.store.records["journal.jsonl"].contains("\"began\":1"));
 }
 
+TEST_CASE("nobody waits for standbys to follow a new primary that was replaced meanwhile") {
+  Leading node;
+  auto manager = act::manager_of(node.cluster);
+  manager.hand_over = [](const act::Context& context, const model::Node& /*from*/,
+                         const model::Node* /*to*/, const act::OnStep& /*on_step*/) {
+    dynamic_cast<FakeNode::Sql&>(context.sql).standbys = {"n0", "n2"};
+    return act::Manager::Done{};
+  };
+  const auto fail_over = [&](const std::string& step) {
+    if (step == "n1 is primary") node.sql.standbys = {"n0", "n1"};
+  };
+  const auto done = act::switch_over(node.context(manager), node.cluster.nodes[0],
+                                     &node.cluster.nodes[1], fail_over);
+  CHECK(done.error().kind == model::ErrorKind::incomplete);
+  CHECK(done.error().what == "n1 was primary, but n2 has replaced it since");
+}
+
 TEST_CASE("the old primary makes a checkpoint before clients have to wait") {
   Leading node;
   CHECK_FALSE(node.switch_over());

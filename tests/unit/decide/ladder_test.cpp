@@ -206,3 +206,12 @@ TEST_CASE("a full PgBouncer is not restarted, and keeps the address") {
   CHECK(decide::decide_helper({.ports = ports}) == HelperStep::nothing);
   CHECK_FALSE(decide::judge_door(ports).is_worse);
 }
+
+TEST_CASE("a node whose Pgpool-II alone fails says so, even if it reaches no other") {
+  model::PortOutcomes ports{.pgpool = port_failing(Probe::silent, 20000)};
+  CHECK(decide::judge_door(ports) == decide::DoorVerdict{.lacks_pgpool = true});
+  SUBCASE("not in a failover") { ports.pgpool.failing_ms = 10000; }
+  SUBCASE("not without a primary") { ports.writes = ports.pgpool; }
+  SUBCASE("not at a limit of the server") { ports.pgpool.probe = Probe::declined; }
+  CHECK_FALSE(decide::judge_door(ports).lacks_pgpool);
+}

@@ -189,8 +189,9 @@ TEST_CASE("Pgpool-II's answers become its state, with or without the columns of 
 TEST_CASE("logins are tried once each, and a silent target only once") {
   FakeClock clock;
   FakeLogin login(clock);
+  FakeSql sql({Rows{}});
   const ports::Deadline deadline(clock, std::chrono::seconds(30));
-  const auto states = inspect_logins(sample_request(), login, deadline);
+  const auto states = inspect_logins(sample_request(), login, sql, deadline);
   REQUIRE(states.size() == 4);
   CHECK(states[0].accepted);
   CHECK_FALSE(states[1].accepted);
@@ -205,11 +206,12 @@ TEST_CASE("logins are tried once each, and a silent target only once") {
 TEST_CASE("a login that had too little time is not reported") {
   FakeClock clock;
   FakeLogin login(clock);
+  FakeSql sql({Rows{}});
   const ports::Deadline deadline(clock, std::chrono::seconds(3));
-  const auto states = inspect_logins(sample_request(), login, deadline);
+  const auto states = inspect_logins(sample_request(), login, sql, deadline);
   CHECK(login.tries == 3);
   CHECK(states.size() == 2);
-  CHECK(inspect_logins(sample_request(), login, deadline).empty());
+  CHECK(inspect_logins(sample_request(), login, sql, deadline).empty());
 }
 
 TEST_CASE("the guard's timers are those of the node's description, the profile's filled in") {

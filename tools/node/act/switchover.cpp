@@ -44,7 +44,8 @@ class Switchover {
   [[nodiscard]] bool is_streaming(const model::Node& node, const model::Node& primary,
                                   const model::Observation& seen,
                                   const model::BackendViews& beliefs) const;
-  [[nodiscard]] std::string missing_standbys(const model::Node& primary) const;
+  [[nodiscard]] std::string missing_standbys(const model::Node& primary,
+                                             const model::Observation& seen) const;
   void report_step(const std::string& step) const {
     context_.log.info("{}", step);
     on_step_(step);
@@ -115,8 +116,8 @@ bool Switchover::is_streaming(const model::Node& node, const model::Node& primar
   return server && server->receiving && server->sender == primary.name;
 }
 
-std::string Switchover::missing_standbys(const model::Node& primary) const {
-  const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
+std::string Switchover::missing_standbys(const model::Node& primary,
+                                         const model::Observation& seen) const {
   const auto beliefs = context_.manager.members(context_);
   if (!beliefs) return manager_;
   for (const auto& node : context_.cluster.nodes)
@@ -126,11 +127,29 @@ std::string Switchover::missing_standbys(const model::Node& primary) const {
 
 model::Result<void> Switchover::wait_until_all_stream(const model::Node& primary) const {
   std::string missing;
-  const auto all_stream = [&] { return (missing = missing_standbys(primary)).empty(); };
+  std::string successor;
+  bool is_back = false;
+  const auto is_decided = [&] {
+    const auto seen = poll_servers(context_, kSwitchoverQueryTimeout);
+    if (const auto* other = decide::present_primary(seen, context_.cluster.replication, primary.id))
+      successor = other->name;
+    is_back = seen.at(from_.id).server.value_or(model::ServerState{}).receiving;
+    return !successor.empty() || (missing = missing_standbys(primary, seen)).empty();
+  };
+  // Once the old primary streams, it replays for ever: that is no progress of the others.
   const Context bounded = within(context_, kOldPrimaryRejoinTimeout);
-  if (ports::wait_until(all_stream,
+  if (ports::wait_until([&] { return is_decided() || is_back; },
                         watching(bounded, from_, observe::ServerWork::recovery).deadline,
-                        kSwitchoverPoll)) {
+                        kSwitchoverPoll) &&
+      successor.empty() && !missing.empty())
+    std::ignore = ports::wait_until(is_decided, within(context_, kOldPrimaryRejoinTimeout).deadline,
+                                    kSwitchoverPoll);
+  if (!successor.empty())
+    return std::unexpected(model::Error{
+        .kind = model::ErrorKind::incomplete,
+        .what = primary.name + " was primary, but " + successor + " has replaced it since",
+        .hint = "pgmahout history says why; then run it again"});
+  if (missing.empty()) {
     report_step("all nodes stream from " + primary.name + ", and " + manager_ + " knows it");
     return {};
   }

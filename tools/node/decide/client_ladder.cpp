@@ -20,6 +20,14 @@ bool is_worse_here(const model::PortOutcome& port) {
   return port.is_closed() && port.passes_elsewhere && port.probe != Probe::declined;
 }
 
+// A node with a bad link cannot see that the others do better. If they do not, they say the same,
+// and nothing moves.
+bool lacks_pgpool(const model::PortOutcomes& ports) {
+  const auto& pgpool = ports.pgpool;
+  return is_worse_here(pgpool) || (pgpool.is_failing() && pgpool.probe != Probe::declined &&
+                                   pgpool.failing_ms >= kPgpoolPatienceMs && ports.writes.passes());
+}
+
 // Under overload every port is slow, and a balancer that drops all nodes would make that worse.
 bool turns_away(const model::PortOutcome& port) {
   return is_worse_here(port) ||
@@ -79,7 +87,7 @@ HelperStep decide_helper(const HelperQuestion& question) {
 // A move ends the sessions of clients, who may still commit. So it needs a node that does better.
 DoorVerdict judge_door(const model::PortOutcomes& ports) {
   return {.is_worse = is_worse_here(ports.writes) || is_worse_here(ports.pooler),
-          .lacks_pgpool = is_worse_here(ports.pgpool),
+          .lacks_pgpool = lacks_pgpool(ports),
           .turns_away = turns_away(ports.writes) || turns_away(ports.pooler)};
 }
 

@@ -53,7 +53,7 @@ model::NodeInspection inspect(const InspectRequest& request, const InspectPorts&
   node.server_settings = inspect_server_settings(request, ports.sql, deadline);
   if (has_pgpool) node.pgpool = inspect_pgpool(request, ports.sql, deadline);
   if (has_pgpool) node.watchdog = inspect_watchdog(request, ports.shell, deadline);
-  node.logins = inspect_logins(request, ports.login, deadline);
+  node.logins = inspect_logins(request, ports.login, ports.sql, deadline);
   node.ports = inspect_ports(request, ports.sql, deadline);
   node.equipment = inspect_equipment(equipment_places(request), ports.shell, deadline);
   node.heartbeat = heartbeat.get();

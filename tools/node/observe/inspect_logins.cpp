@@ -15,10 +15,27 @@ constexpr const char* kIdentifyServer =
     "SELECT coalesce(current_setting('pgmahout.node', true), current_setting('cluster_name')), "
     "pg_is_in_recovery()";
 
+constexpr const char* kOpenDatabase =
+    "SELECT datname FROM pg_database WHERE datallowconn AND has_database_privilege($1, oid, "
+    "'CONNECT') ORDER BY datname <> $2, datname LIMIT 1";
+
+// A user need not have the right to connect to our database, and Pgpool-II 4.6 hides that reason.
+// Empty if it has that right, or no other.
+std::string other_database(const InspectRequest& request, const ports::SqlTarget& refused,
+                           ports::Sql& sql, const ports::Deadline& deadline) {
+  ports::SqlTarget ours = refused;
+  ours.user = request.pgpool_user;
+  ours.password = request.pgpool_password;
+  const auto rows = ports::query(
+      sql, ours, {.text = kOpenDatabase, .parameters = {refused.user, refused.database}}, deadline);
+  if (!rows || rows->rows.empty() || rows->rows[0].at(0) == refused.database) return "";
+  return rows->rows[0].at(0).value_or("");
+}
+
 }  // namespace
 
 std::vector<model::LoginState> inspect_logins(const InspectRequest& request, ports::Login& login,
-                                              const ports::Deadline& deadline) {
+                                              ports::Sql& sql, const ports::Deadline& deadline) {
   std::vector<model::LoginState> states;
   std::set<std::string> silent;  // targets that timed out once are not tried again
   for (const LoginRequest& one : request.logins) {
@@ -29,18 +46,22 @@ std::vector<model::LoginState> inspect_logins(const InspectRequest& request, por
       states.push_back(std::move(state));
       continue;
     }
-    const ports::SqlTarget target{.node = request.node,
-                                  .host = one.target,
-                                  .port = one.port,
-                                  .user = one.user,
-                                  .passfile = "",
-                                  .password = one.password,
-                                  .authorities_file = request.authorities_file};
+    ports::SqlTarget target{.node = request.node,
+                            .host = one.target,
+                            .port = one.port,
+                            .user = one.user,
+                            .passfile = "",
+                            .password = one.password,
+                            .authorities_file = request.authorities_file};
     const auto capped = deadline.within(kCap);
     const bool replication = one.kind == model::LoginKind::replication;
-    const ports::LoginAnswer answer = login.attempt(target, replication, capped);
+    ports::LoginAnswer answer = login.attempt(target, replication, capped);
+    if (one.kind == model::LoginKind::vip && answer.password_asked && !answer.accepted) {
+      target.database = other_database(request, target, sql, deadline.within(kCap));
+      if (!target.database.empty()) answer = login.attempt(target, false, deadline.within(kCap));
+    }
     if (!answer.accepted && deadline.over()) break;
-    if (!answer.accepted && capped.over()) silent.insert(one.target);
+    if (!answer.password_asked && !answer.accepted && capped.over()) silent.insert(one.target);
     state.accepted = answer.accepted;
     state.password_asked = answer.password_asked;
     state.failure = answer.failure;

@@ -94,7 +94,7 @@ struct EquipmentPlaces {
 /// One state for each login that finished before the deadline. The others are left out, because a
 /// slow machine says nothing about passwords.
 [[nodiscard]] std::vector<model::LoginState> inspect_logins(const InspectRequest& request,
-                                                            ports::Login& login,
+                                                            ports::Login& login, ports::Sql& sql,
                                                             const ports::Deadline& deadline);
 
 /// The server that each HAProxy port leads to.
