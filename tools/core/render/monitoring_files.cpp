@@ -57,6 +57,9 @@ Service prometheus(const HostSubject& on) {
           .options = {"--config.file=" + on.directory() + "/prometheus.yml",
                       "--storage.tsdb.path=/var/lib/" + layout.prometheus_service,
                       "--storage.tsdb.retention.time=30d", "--storage.tsdb.retention.size=1GB",
+                      // An Alertmanager sends 10 s after its start, and must know by then which
+                      // alerts hide others.
+                      "--rules.alert.resend-delay=4s",
                       fmt::format("--web.listen-address=:{}", cluster.monitoring.prometheus_port),
                       "--web.config.file=" + on.directory() + "/web.yml",
                       "--web.external-url=https://" +

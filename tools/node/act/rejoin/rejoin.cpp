@@ -38,6 +38,8 @@ constexpr ports::Duration kRewindEndPoll{20};
 constexpr const char* kCopiedNote = ".pgmahout-copied";
 // One mark for each copy since the node last streamed.
 constexpr const char* kCopiesNote = ".pgmahout-copies";
+// The last trial on empty data has failed.
+constexpr const char* kBlockedNote = ".pgmahout-blocked";
 constexpr std::size_t kMostCopies = 2;
 
 bool undoes_something(RejoinAction action) {
@@ -76,8 +78,8 @@ nlohmann::json to_json(const Lost& lost, const Diverged& diverged) {
 }
 
 void forget_copies(const Context& context) {
-  if (!context.server.note(kCopiesNote).empty())
-    std::ignore = context.server.leave_note(kCopiesNote, "");
+  for (const char* name : {kCopiesNote, kBlockedNote})
+    if (!context.server.note(name).empty()) std::ignore = context.server.leave_note(name, "");
 }
 
 // The policy "manual" waits for the user, so it does not apply to the user's own request.
@@ -344,6 +346,11 @@ model::Result<void> Run::rewind_node(const RejoinState& observed) {
 model::Result<void> Run::check_copy_helps(const decide::RejoinFacts& facts) const {
   if (!facts.control || !(facts.is_stuck || rewind_failed_ || failed_after_restore_)) return {};
   auto tried = unless_refused(try_start_on_empty_data(steady_));
+  const bool was_blocked = !context_.server.note(kBlockedNote).empty();
+  std::ignore = context_.server.leave_note(kBlockedNote, tried ? "" : "yes");
+  if (tried && was_blocked && facts.is_stuck && !request_.by_hand)
+    return std::unexpected(model::Error{
+        .what = "what kept PostgreSQL from starting here has gone: the old data get another try"});
   if (tried) return tried;
   tried.error().what =
       "it is not copied, because PostgreSQL does not start here on new data "
