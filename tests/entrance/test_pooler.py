@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from driverlib import clients
 from failoverlib import address, kinds, site
-from failoverlib.cluster import AS_POSTGRES, HANGS, STACK, run, wait_for
+from failoverlib.cluster import AS_POSTGRES, HANGS, LEDGER_PASSWORD, STACK, run, wait_for
 from failoverlib.operations import PGMAHOUT, REFUSED, pgmahout
 from steps import ask, changed, clients_home, console, is_healthy, keep_authority, printed, session
 
@@ -68,27 +68,26 @@ def without_an_error(cluster, what):
 
 
 def test_logins(cluster, pooled):
-    def as_role(name, password):
+    """The defaults admit one role, so that one changes."""
+    def as_role(name="ledger", password=LEDGER_PASSWORD):
         return ask(cluster, f"{pooled} user={name}", "select current_user", password)
 
     primary = cluster.primary()
-    cluster.sql(primary, """drop role if exists guest, boss, mover, deputy; create role guest login password 'first';
-        create role boss login superuser password 'first'; create role mover login replication password 'first';
-        create role deputy login password 'first' in role boss""")
-    assert as_role("guest", "first") == "guest"
-    assert "FATAL" in as_role("guest", "wrong")
-    assert all("FATAL" in as_role(mighty, "first") for mighty in ("boss", "mover", "deputy"))
+    assert "FATAL" in as_role(password="wrong")
     assert "FATAL" in ask(cluster, f"{pooled} sslmode=disable", "select 1")
     assert ask(cluster, pooled, "select ssl from pg_stat_ssl where pid = pg_backend_pid()") == "t"
-    assert ask(cluster, pooled, "select count(*) from pgmahout_lookup('guest')") == "0"
-    own = cluster.on(primary, "cat", "/etc/pgmahout/pgbouncer_login").split('"')[3]
-    assert "FATAL" in as_role("pgmahout_pooler", own)
+    assert ask(cluster, pooled, "select count(*) from pgmahout_lookup('ledger')") == "0"
+    assert "FATAL" in as_role("pgmahout_pooler", cluster.on(primary, "cat", "/etc/pgmahout/pgbouncer_login").split('"')[3])
     assert "FATAL" in ask(cluster, f"{pooled} dbname=pgbouncer", "show pools")
-    cluster.sql(primary, "alter role guest password 'second'")
-    assert "FATAL" in as_role("guest", "first")
-    assert as_role("guest", "second") == "guest"
-    cluster.sql(primary, "alter role guest valid until 'yesterday'")
-    assert "FATAL" in as_role("guest", "second")
+    for change, back in {"alter role ledger superuser": "alter role ledger nosuperuser",
+                         "alter role ledger replication": "alter role ledger noreplication",
+                         "create role boss superuser role ledger": "drop role boss",
+                         "alter role ledger password 'second'": f"alter role ledger password '{LEDGER_PASSWORD}'",
+                         "alter role ledger valid until 'yesterday'": "alter role ledger valid until 'infinity'"}.items():
+        cluster.sql(primary, change)
+        said = as_role()
+        cluster.sql(primary, back)
+        assert "FATAL" in said and as_role() == "ledger", change
 
 
 def test_a_stranger_stays_out(cluster, pooled):

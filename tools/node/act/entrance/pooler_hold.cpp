@@ -125,6 +125,13 @@ bool release_pooler(const Context& context) {
   return ports::wait_until(is_over, context.deadline.within(kReleaseTimeout), kHoldPoll);
 }
 
+bool is_pooler_held(const Context& context) {
+  const auto hold = model::parse_json(context.server.note(kHoldNote));
+  return hold.is_object() &&
+         context.deadline.clock().uptime().count() <
+             model::field<std::int64_t>(hold, "until", 0) + kReleaseTimeout.count();
+}
+
 void PoolerLease::poll() const {
   const std::string note = context.server.note(kHoldNote);
   if (note.empty()) return end_patience(context);

@@ -28,6 +28,9 @@ inline constexpr const char* kServerStart = "extract(epoch FROM pg_postmaster_st
 /// on trying.
 [[nodiscard]] bool release_pooler(const Context& context);
 
+/// Whether our own pause is why it answers no client. A restart would end their sessions.
+[[nodiscard]] bool is_pooler_held(const Context& context);
+
 /// The guard's part. It costs a look at two files while there is no pause.
 struct PoolerLease {
   const Context& context;

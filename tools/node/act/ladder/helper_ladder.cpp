@@ -6,6 +6,7 @@
 #include "node/act/ladder/left_alone.hpp"
 #include "node/act/lease.hpp"
 #include "node/act/pooler/console.hpp"
+#include "node/act/entrance/pooler_hold.hpp"
 
 namespace pgmahout::act {
 
@@ -72,7 +73,8 @@ void apply_remedy(const Context& context, const HelperRemedy& remedy) {
 void HelperLadder::poll() {
   const auto round = watch_.latest();
   if (std::exchange(judged_, round.number) == round.number) return;
-  const auto step = decide_now(round.ports);
+  auto step = decide_now(round.ports);
+  if (step == HelperStep::restart_pooler && is_pooler_held(context_)) step = HelperStep::nothing;
   for (auto& [of, rung] : rungs_) rung.note_outcome(of != step, now());
   if (std::exchange(last_step_, step) == step && step != HelperStep::nothing &&
       !is_left_alone(context_))
