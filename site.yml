@@ -11,7 +11,7 @@
   ansible.builtin.import_playbook: playbooks/parts/clients.yml
 
 - name: Preflight
-  ansible.builtin.import_playbook: playbooks/preflight.yml
+  ansible.builtin.import_playbook: playbooks/parts/preflight.yml
 
 - name: System
   ansible.builtin.import_playbook: playbooks/parts/system.yml

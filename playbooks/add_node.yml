@@ -31,7 +31,7 @@
         membership_node: "{{ node | default('') }}"
 
 - name: Preflight
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: parts/preflight.yml
 
 - name: System
   ansible.builtin.import_playbook: parts/system.yml

@@ -40,7 +40,7 @@
       when: not ansible_check_mode
 
 - name: Preflight
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: parts/preflight.yml
 
 - name: Packages
   ansible.builtin.import_playbook: parts/packages.yml

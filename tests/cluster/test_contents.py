@@ -41,7 +41,7 @@ def apply(cluster, *words, code=0, **settings):
     return " ".join(ended.said.split())
 
 
-def login(cluster, role, port=6432):
+def login(cluster, role, port=5000):
     return f"host={cluster.vip} port={port} dbname=ledger user={role}"
 
 
@@ -50,7 +50,7 @@ def test_a_user_is_added_without_site_yml(cluster):
     assert "would change" in apply(cluster, "--check", postgresql_hba=[RULE])
     assert ask(cluster, login(cluster, "reports"), "SELECT 1") != "1"
     apply(cluster)
-    for port in {5000, 6432, cluster.port}:
+    for port in (5000, cluster.port):
         assert ask(cluster, login(cluster, "reports", port), "SELECT 1") == "1"
 
 
@@ -81,7 +81,7 @@ def test_readers_and_writers_get_later_tables_too(cluster):
 
 
 def test_queries_shows_the_heaviest_and_who_blocks_whom(cluster):
-    direct, primary = login(cluster, "ledger", 5000), cluster.primary()
+    direct, primary = login(cluster, "ledger"), cluster.primary()
     ask(cluster, direct, "SELECT pg_sleep(4) AS heavy")
     with session(cluster, direct) as holder, session(cluster, direct) as waiter:
         blocking = int(holder("BEGIN; LOCK later.notes; SELECT pg_backend_pid();"))

@@ -1,5 +1,4 @@
 """The playbooks that operate a cluster, as people run them without the command; and the commands that only look."""
-import json
 
 import pytest
 from failoverlib import kinds
@@ -26,8 +25,8 @@ def starts(cluster):
 
 
 def test_the_commands_that_only_look(cluster, tmp_path):
-    assert {check["verdict"] for check in json.loads(said(cluster, "preflight", "--json"))["checks"]} <= {"ok", "warn", "skipped"}
-    assert [node["name"] for node in json.loads(said(cluster, "inventory"))["nodes"]] == list(cluster.names)
+    assert {check["verdict"] for check in pgmahout(cluster, "preflight", "--json").document()["checks"]} <= {"ok", "warn", "skipped"}
+    assert [node["name"] for node in pgmahout(cluster, "inventory").document()["nodes"]] == list(cluster.names)
     said(cluster, "monitoring", "--out", str(tmp_path))
     assert all(node.address in "".join(file.read_text() for file in tmp_path.glob("*.yml")) for node in cluster.nodes)
     identifier = cluster.sql(cluster.primary(), "SELECT system_identifier FROM pg_control_system()")
