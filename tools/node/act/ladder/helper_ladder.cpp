@@ -2,11 +2,11 @@
 
 #include "node/act/ask_nodes.hpp"
 #include "node/act/entrance/own_door.hpp"
+#include "node/act/entrance/pooler_hold.hpp"
 #include "node/act/journal.hpp"
 #include "node/act/ladder/left_alone.hpp"
 #include "node/act/lease.hpp"
 #include "node/act/pooler/console.hpp"
-#include "node/act/entrance/pooler_hold.hpp"
 
 namespace pgmahout::act {
 
