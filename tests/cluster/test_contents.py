@@ -52,6 +52,8 @@ def test_a_user_is_added_without_site_yml(cluster):
     apply(cluster)
     for port in (5000, cluster.port):
         assert ask(cluster, login(cluster, "reports", port), "SELECT 1") == "1"
+    # By default this PgBouncer admits the first user only.
+    assert "no such user" in ask(cluster, login(cluster, "reports", 6432), "SELECT 1")
 
 
 def test_a_rule_for_another_network_opens_the_firewall(cluster):

@@ -16,6 +16,12 @@ def said(cluster, *words):
     return ended.said
 
 
+def document(cluster, *words):
+    ended = pgmahout(cluster, *words)
+    assert ended.code == 0, ended.said
+    return ended.document()
+
+
 def plays(cluster, directory, name, *words):
     played(cluster, lambda trial: trial.fault(name, lambda: playbook(cluster, f"playbooks/{name}.yml", *words)), directory)
 
@@ -25,8 +31,8 @@ def starts(cluster):
 
 
 def test_the_commands_that_only_look(cluster, tmp_path):
-    assert {check["verdict"] for check in pgmahout(cluster, "preflight", "--json").document()["checks"]} <= {"ok", "warn", "skipped"}
-    assert [node["name"] for node in pgmahout(cluster, "inventory").document()["nodes"]] == list(cluster.names)
+    assert {check["verdict"] for check in document(cluster, "preflight", "--json")["checks"]} <= {"ok", "warn", "skipped"}
+    assert [node["name"] for node in document(cluster, "inventory")["nodes"]] == list(cluster.names)
     said(cluster, "monitoring", "--out", str(tmp_path))
     assert all(node.address in "".join(file.read_text() for file in tmp_path.glob("*.yml")) for node in cluster.nodes)
     identifier = cluster.sql(cluster.primary(), "SELECT system_identifier FROM pg_control_system()")

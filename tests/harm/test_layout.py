@@ -66,7 +66,7 @@ def test_links_made_by_hand_survive_a_copy_a_rewind_and_a_restore(cluster):
     named = status_says(cluster, "the WAL files directly in /srv/own/wal")
     kept = re.findall(r"\S+pgmahout-kept-\S+Z|/srv/own/ts/\S*PG_\w+", flat(named))
     assert len(kept) == 2, named.said
-    cluster.on(standbys[0], "sh", "-c", 'rm -rf "$@" /srv/own/wal/0* /srv/own/wal/archive_status /srv/own/wal/summaries', "sh", *kept)
+    cluster.on(standbys[0], "sh", "-c", 'rm -r "$@" /srv/own/wal/0* /srv/own/wal/archive_status /srv/own/wal/summaries', "sh", *kept)
     assert pgmahout(cluster, "backup", "mark", "placed").code == 0
     cluster.sql(cluster.primary(), "DROP TABLE placed")
     changed(cluster, "restore", "--to-name", "placed", "--on", standbys[0])

@@ -15,9 +15,10 @@ constexpr const char* kIdentifyServer =
     "SELECT coalesce(current_setting('pgmahout.node', true), current_setting('cluster_name')), "
     "pg_is_in_recovery()";
 
+// A pooler may keep the session open, and one in a template blocks CREATE DATABASE.
 constexpr const char* kOpenDatabase =
-    "SELECT datname FROM pg_database WHERE datallowconn AND has_database_privilege($1, oid, "
-    "'CONNECT') ORDER BY datname <> $2, datname LIMIT 1";
+    "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND "
+    "has_database_privilege($1, oid, 'CONNECT') ORDER BY datname <> $2, datname LIMIT 1";
 
 // A user need not have the right to connect to our database, and Pgpool-II 4.6 hides that reason.
 // Empty if it has that right, or no other.

@@ -348,7 +348,8 @@ model::Result<void> Run::check_copy_helps(const decide::RejoinFacts& facts) cons
   auto tried = unless_refused(try_start_on_empty_data(steady_));
   const bool was_blocked = !context_.server.note(kBlockedNote).empty();
   std::ignore = context_.server.leave_note(kBlockedNote, tried ? "" : "yes");
-  if (tried && was_blocked && facts.is_stuck && !request_.by_hand)
+  if (tried && was_blocked && facts.is_stuck && !request_.by_hand &&
+      !decide::may_hold_only_copy(facts))
     return std::unexpected(model::Error{
         .what = "what kept PostgreSQL from starting here has gone: the old data get another try"});
   if (tried) return tried;
